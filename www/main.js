@@ -13,6 +13,8 @@ async function compile(address) {
 try {
   const module = (await globalThis.compiled) ?? (await compile(new URL('./headroom_bg.wasm', import.meta.url)));
   initSync({ module });
+  // What somebody does meanwhile does not wait for both steps.
+  await new Promise((go) => setTimeout(go));
   startPage(module, new URL('./worker.js', import.meta.url).href, new URL('./inventory.js', import.meta.url).href);
 } catch (problem) {
   globalThis.failed?.(problem);

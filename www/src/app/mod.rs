@@ -159,12 +159,15 @@ fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
 pub fn first_view() -> String {
     use crate::ask::{assess::Assess, at_once};
     use crate::browser::drawn;
-    let report = || at_once(Assess, &state::example::plan());
+    let plan = state::example::plan();
+    let example = plan.clone();
+    let report = move || at_once(Assess, &example);
+    let beside = drawn::element(&plan, &report());
     let page = yew::ServerRenderer::<App>::with_props(move || {
         let start = Rc::new(Start::of_example(Rc::new(report())));
         AppProps { start }
     });
-    futures::executor::block_on(page.hydratable(false).render()) + &drawn::element(&report())
+    futures::executor::block_on(page.hydratable(false).render()) + &beside
 }
 
 #[cfg(test)]

@@ -49,11 +49,6 @@ pub fn begin(then: impl FnOnce(Start) + 'static) {
         read(link, move |link| {
             let shown = |read: &Option<Read>| read.as_ref()?.as_ref().ok().cloned();
             let plan = shown(&link).or_else(|| shown(&saved));
-            let known = match plan {
-                Some(_) => None,
-                None => drawn::answers_of_example(),
-            };
-            let plan = plan.unwrap_or_else(|| Rc::new(example::plan()));
             let begin = |plan, report| {
                 then(Start {
                     saved,
@@ -64,10 +59,13 @@ pub fn begin(then: impl FnOnce(Start) + 'static) {
                     then: inventory,
                 });
             };
-            match known {
-                Some(report) => begin(plan, Rc::new(report)),
-                None => answer(&plan.clone(), move |report| begin(plan, report)),
+            if plan.is_none()
+                && let Some((example, report)) = drawn::answered_example()
+            {
+                return begin(Rc::new(example), Rc::new(report));
             }
+            let plan = plan.unwrap_or_else(|| Rc::new(example::plan()));
+            answer(&plan.clone(), move |report| begin(plan, report));
         });
     });
 }

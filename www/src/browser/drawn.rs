@@ -1,26 +1,27 @@
-//! What the build has put into the document beside the first view: the answers about the example.
+//! What the build has put into the document beside the first view: the example and the answers about it.
 //!
-//! Somebody without a plan begins with them, and does not wait for a worker to find them again.
+//! Somebody without a plan begins with them, and waits for nobody to read it or to find them again.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
+use headroom::model::Plan;
 
 use super::page;
 use crate::ask;
 use crate::report::Report;
 
-/// The element that holds the answers. It goes when the page draws itself.
+/// The element that holds both. It goes when the page draws itself.
 const ID: &str = "answers-of-example";
 
-/// The element with these answers.
+/// The element with this plan and the answers about it.
 #[cfg(not(target_arch = "wasm32"))]
-pub fn element(report: &Report) -> String {
-    let text = STANDARD_NO_PAD.encode(ask::encode(report));
+pub fn element(plan: &Plan, report: &Report) -> String {
+    let text = STANDARD_NO_PAD.encode(ask::encode(&(plan, report)));
     format!("<data id=\"{ID}\" value=\"{text}\"></data>")
 }
 
-/// The answers about the example; nothing where the document does not have them.
-pub fn answers_of_example() -> Option<Report> {
+/// The example and the answers about it; nothing where the document does not have them.
+pub fn answered_example() -> Option<(Plan, Report)> {
     let text = page::document()?
         .get_element_by_id(ID)?
         .get_attribute("value")?;
