@@ -9,6 +9,7 @@
 //! rest is left instead.
 
 mod postcopy;
+mod progress;
 mod remedy;
 pub(crate) mod rising;
 mod stopped;
@@ -164,6 +165,38 @@ pub struct Round {
     pub left: Memory,
 }
 
+/// A round as it is counted: bytes sent, seconds, and bytes left.
+#[derive(Clone, Copy)]
+struct Pass {
+    sent: f64,
+    time: f64,
+    left: f64,
+}
+
+/// What is wanted of the passes of QEMU's loop, beside how they end.
+struct Watch {
+    /// Seconds after the order from which an end is of no interest.
+    until: f64,
+    /// The passes so far, if they are noted.
+    passes: Option<Vec<Pass>>,
+}
+
+impl Watch {
+    /// Only an end within so many seconds.
+    fn until(until: f64) -> Watch {
+        let passes = None;
+        Watch { until, passes }
+    }
+
+    /// Each pass, however long they take.
+    fn noting() -> Watch {
+        Watch {
+            until: f64::INFINITY,
+            passes: Some(Vec::with_capacity(32)),
+        }
+    }
+}
+
 /// How this migration ends.
 pub fn outcome(migration: &Migration) -> Outcome {
     match migration.method {
@@ -172,18 +205,17 @@ pub fn outcome(migration: &Migration) -> Outcome {
         MigrationMethod::PostCopyAfterPass => return postcopy::after_pass(migration),
         MigrationMethod::StopAndCopy => return stopped::outcome(migration),
     }
-    let first = with_one_limit(migration);
     match &migration.rises {
-        Some(rises) => rising::ends(first, migration, rises),
-        None => first,
+        Some(rises) => rising::ends(migration, rises),
+        None => with_one_limit(migration, &mut Watch::until(f64::INFINITY)),
     }
 }
 
 /// How it ends if the permitted downtime stays as it is.
-fn with_one_limit(migration: &Migration) -> Outcome {
+fn with_one_limit(migration: &Migration, watch: &mut Watch) -> Outcome {
     let outcome = match migration.passes {
         MigrationLoop::Rounds => textbook::outcome(migration),
-        MigrationLoop::Windows => windows::outcome(migration),
+        MigrationLoop::Windows => windows::outcome(migration, watch),
     };
     match (outcome, migration.rest) {
         (Outcome::Converged(times), Some(part)) => {
@@ -240,9 +272,18 @@ fn with_rest(migration: &Migration, times: Times, part: Percent) -> Times {
 
 /// The first rounds of this migration while the VM runs, at most `most`.
 pub fn rounds(migration: &Migration, most: usize) -> Vec<Round> {
+    let round = |pass: &Pass| Round {
+        sent: in_bytes(pass.sent),
+        time: seconds(pass.time),
+        left: in_bytes(pass.left),
+    };
+    passes(migration, most).iter().map(round).collect()
+}
+
+fn passes(migration: &Migration, most: usize) -> Vec<Pass> {
     match migration.passes {
-        MigrationLoop::Rounds => textbook::rounds(migration, most),
-        MigrationLoop::Windows => windows::rounds(migration, most),
+        MigrationLoop::Rounds => textbook::passes(migration, most),
+        MigrationLoop::Windows => windows::passes(migration, most),
     }
 }
 
@@ -304,6 +345,10 @@ fn permitted_rest(migration: &Migration) -> f64 {
         .map_or(0.0, |limit| measured * limit.as_secs_f64());
     let pages = f64::from(rule.remaining_pages.unwrap_or(0)) * PAGE;
     fits.max(pages).max(PAGE)
+}
+
+fn has_limit(migration: &Migration) -> bool {
+    migration.rule.rounds.is_some() || migration.rule.sent_times_memory.is_some()
 }
 
 fn limit_reached(migration: &Migration, rounds: u32, sent: f64) -> Option<Limit> {

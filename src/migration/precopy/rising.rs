@@ -7,18 +7,20 @@
 
 use std::time::Duration;
 
-use super::{Limit, Migration, Outcome, Round, Times};
-use super::{goodput, in_bytes, rounds, windows, with_one_limit};
+use super::{Limit, Migration, Outcome, Pass, Times, Watch};
+use super::{goodput, in_bytes, windows, with_one_limit};
 use crate::model::platform::{Each, MigrationLoop, Rising, Steps};
 use crate::units::seconds;
 
 /// Doublings that are tried: from 30 ms to a week.
 const MOST_DOUBLINGS: u32 = 25;
 /// Tools look once in a second whether more is left than before, so a shorter pass is not seen.
-const LOOK: Duration = Duration::from_secs(1);
+const LOOK: f64 = 1.0;
 
-/// How the migration ends; `first` is how it ends with its own permitted downtime.
-pub(super) fn ends(first: Outcome, migration: &Migration, rises: &Rising) -> Outcome {
+/// How the migration ends, with its own permitted downtime or a later one.
+pub(super) fn ends(migration: &Migration, rises: &Rising) -> Outcome {
+    let mut watch = Watch::noting();
+    let first = with_one_limit(migration, &mut watch);
     let total = |outcome: &Outcome| outcome.times().map(|times| times.total);
     let is_before = |times: Times| match rises.each {
         Each::Stall => true,
@@ -32,10 +34,14 @@ pub(super) fn ends(first: Outcome, migration: &Migration, rises: &Rising) -> Out
         MigrationLoop::Windows => windows::least_limit(migration),
         MigrationLoop::Rounds => Duration::ZERO,
     };
-    let turns = Turns::of(first, migration, rises);
-    let mut best = first;
-    for (turn, limit) in (1u32..).zip(limits(migration, &rises.steps)) {
-        let (known, begin) = (total(&best), turns.begin(turn));
+    let (mut best, mut known) = (first, total(&first));
+    let passes = known.and(watch.passes).unwrap_or_default();
+    let mut turns = Turns::of(migration, rises.each, passes);
+    for turn in 0.. {
+        let Some(limit) = limit_of(turn, migration, &rises.steps) else {
+            break;
+        };
+        let begin = turns.next();
         if known.is_some_and(|known| known <= begin) {
             break;
         }
@@ -44,11 +50,14 @@ pub(super) fn ends(first: Outcome, migration: &Migration, rises: &Rising) -> Out
         }
         let mut permitted = *migration;
         permitted.rule.remaining_fits = Some(limit);
-        let found = no_sooner(with_one_limit(&permitted), begin, migration);
-        if total(&found).is_some_and(|total| known.is_none_or(|known| total < known)) {
-            best = raised(found, limit);
+        let mut sooner = Watch::until(known.map_or(f64::INFINITY, |known| known.as_secs_f64()));
+        let found = no_sooner(with_one_limit(&permitted, &mut sooner), begin, migration);
+        if let Some(total) = total(&found)
+            && known.is_none_or(|known| total < known)
+        {
+            (best, known) = (raised(found, limit), Some(total));
         }
-        if total(&best).is_some() && rises.each == Each::Stall {
+        if known.is_some() && rises.each == Each::Stall {
             break;
         }
     }
@@ -66,55 +75,61 @@ fn raised(outcome: Outcome, limit: Duration) -> Outcome {
     }
 }
 
-/// When each permitted downtime begins to hold.
+/// When each permitted downtime begins to hold, in seconds from the order.
 struct Turns {
-    first_pass: Duration,
-    each: Duration,
-    /// The passes with the first limit, and how many belong to a turn.
-    passes: (Vec<Round>, u32),
+    /// When the last turn began, or from when the first one is counted.
+    begin: f64,
+    /// What a turn takes by the clock.
+    each: f64,
+    /// The passes with the first limit, how many of them belong to a turn, and how many are past.
+    passes: Vec<Pass>,
+    number: usize,
+    past: usize,
 }
 
 impl Turns {
-    fn of(first: Outcome, migration: &Migration, rises: &Rising) -> Turns {
+    /// Of a migration that ends after these passes with its first limit; none: they are not known.
+    fn of(migration: &Migration, each: Each, passes: Vec<Pass>) -> Turns {
         let mut turns = Turns {
-            first_pass: migration.fixed.setup,
-            each: Duration::ZERO,
-            passes: (Vec::new(), 0),
+            begin: migration.fixed.setup.as_secs_f64(),
+            each: 0.0,
+            passes,
+            number: 0,
+            past: 0,
         };
-        match rises.each {
+        match each {
             Each::Stall => {}
             Each::Time(each) => {
-                let pass = migration.in_use.bytes() / goodput(migration).max(1.0);
-                turns.first_pass = turns.first_pass.saturating_add(seconds(pass));
-                turns.each = each;
+                turns.begin += migration.in_use.bytes() / goodput(migration).max(1.0);
+                turns.each = each.as_secs_f64();
             }
             Each::ForGib(each, least) => {
-                turns.first_pass = Duration::ZERO;
-                turns.each = for_memory(each, least, migration);
+                turns.begin = 0.0;
+                turns.each = for_memory(each, least, migration).as_secs_f64();
             }
             Each::Passes(number) => {
-                let counted = first
-                    .times()
-                    .map_or(MOST_DOUBLINGS * number, |times| times.rounds);
-                turns.passes = (rounds(migration, counted as usize), number);
+                turns.number = number as usize;
+                if turns.passes.is_empty() {
+                    let most = MOST_DOUBLINGS.saturating_mul(number);
+                    turns.passes = super::passes(migration, most as usize);
+                }
             }
         }
         turns
     }
 
-    /// When the limit of this turn holds, counted from the order.
-    fn begin(&self, turn: u32) -> Duration {
-        let (passes, number) = (&self.passes.0, self.passes.1.saturating_mul(turn));
-        let seen = |pass: &Round| pass.time.max(LOOK);
-        let counted = passes.iter().take(number as usize).map(seen);
-        let counted = counted.fold(self.first_pass, Duration::saturating_add);
+    /// When the next limit holds.
+    fn next(&mut self) -> Duration {
+        let end = self.past.saturating_add(self.number);
+        while self.past < end.min(self.passes.len()) {
+            self.begin += self.passes[self.past].time.max(LOOK);
+            self.past += 1;
+        }
         // Those that are not counted repeat the last one.
-        let others = number.saturating_sub(passes.len() as u32);
-        let last = passes.last().map_or(Duration::ZERO, seen);
-        let clock = self.each.saturating_mul(turn);
-        counted
-            .saturating_add(last.saturating_mul(others))
-            .saturating_add(clock)
+        let last = self.passes.last().map_or(0.0, |pass| pass.time.max(LOOK));
+        self.begin += last * (end - self.past) as f64 + self.each;
+        self.past = end;
+        seconds(self.begin)
     }
 }
 
@@ -125,14 +140,13 @@ pub(crate) fn for_memory(each_gib: Duration, least: u64, migration: &Migration) 
     each_gib.saturating_mul(times)
 }
 
-/// The permitted downtimes after the migration's own.
-fn limits(migration: &Migration, steps: &Steps) -> Vec<Duration> {
+/// The permitted downtime of a turn, counted from 0; `None`: there are no more.
+fn limit_of(turn: u32, migration: &Migration, steps: &Steps) -> Option<Duration> {
     match steps {
-        Steps::Listed(steps) => steps.iter().copied().map(Duration::from_millis).collect(),
+        Steps::Listed(steps) => steps.get(turn as usize).copied().map(Duration::from_millis),
         Steps::Doubled => {
             let first = migration.rule.remaining_fits.unwrap_or_default();
-            let doubled = (1..=MOST_DOUBLINGS).map(|times| first.saturating_mul(1 << times));
-            doubled.collect()
+            (turn < MOST_DOUBLINGS).then(|| first.saturating_mul(2 << turn))
         }
     }
 }

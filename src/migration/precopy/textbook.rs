@@ -14,7 +14,7 @@
 //! Sources: Clark et al., Live Migration of Virtual Machines (NSDI 2005); Akoush et al.
 //! (MASCOTS 2010); Liu et al. (HPDC 2011); notation of SpringerPlus 10.1186/s40064-016-2642-2.
 
-use super::{Limit, Migration, Outcome, Round, StallReason, Times};
+use super::{Limit, Migration, Outcome, Pass, StallReason, Times, has_limit};
 use super::{changes_faster, goodput, left_of, limit_reached, permitted_rest, stall};
 use crate::migration::dirtying::Writer;
 use crate::migration::in_bytes;
@@ -57,15 +57,9 @@ pub(super) fn outcome(migration: &Migration) -> Outcome {
 }
 
 /// The rounds of this migration, at most `most`.
-pub(super) fn rounds(migration: &Migration, most: usize) -> Vec<Round> {
+pub(super) fn passes(migration: &Migration, most: usize) -> Vec<Pass> {
     let mut table = Vec::new();
-    let note = |sent: f64, time: f64, left: f64| {
-        table.push(Round {
-            sent: in_bytes(sent),
-            time: seconds(time),
-            left: in_bytes(left),
-        });
-    };
+    let note = |sent, time, left| table.push(Pass { sent, time, left });
     let later = match outcome(migration) {
         Outcome::Slowed { .. } => slowed_writer(migration),
         _ => migration.writer,
@@ -224,8 +218,4 @@ fn slowed_writer(migration: &Migration) -> Writer {
             .min(ByteRate::from_bytes_per_second(slow as u64)),
         ..migration.writer
     }
-}
-
-fn has_limit(migration: &Migration) -> bool {
-    migration.rule.rounds.is_some() || migration.rule.sent_times_memory.is_some()
 }

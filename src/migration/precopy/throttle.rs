@@ -22,10 +22,11 @@ const MOST: u32 = 99;
 const RUN: f64 = 0.01;
 
 /// How far the guest is slowed.
-#[derive(Default)]
 pub(super) struct Throttle {
     /// Share of the time for which the guest's CPUs sleep, in percent.
     pub percent: u32,
+    /// The guest as it is now.
+    pub writer: Writer,
     times_high: u32,
     looked: f64,
     pushed: f64,
@@ -34,6 +35,19 @@ pub(super) struct Throttle {
 }
 
 impl Throttle {
+    /// The guest of this migration at its full speed.
+    pub fn of(migration: &Migration) -> Throttle {
+        Throttle {
+            percent: 0,
+            writer: migration.writer,
+            times_high: 0,
+            looked: 0.0,
+            pushed: 0.0,
+            changed: 0.0,
+            tick: migration.tick.map_or(0.0, |tick| tick.as_secs_f64()),
+        }
+    }
+
     /// The share of its dirty rate that the guest keeps.
     pub fn speed(&self) -> f64 {
         let awake = 1.0 - f64::from(self.percent) / 100.0;
@@ -44,29 +58,17 @@ impl Throttle {
         }
     }
 
-    /// The guest as it is now.
-    pub fn slowed(&self, migration: &Migration) -> Writer {
-        if self.percent == 0 {
-            return migration.writer;
-        }
-        let rate = migration.writer.rate.bytes_per_second() as f64 * self.speed();
-        Writer {
-            rate: ByteRate::from_bytes_per_second(rate as u64),
-            ..migration.writer
-        }
-    }
-
     /// Whether the guest may still be slowed further.
     pub fn may_grow(&self, migration: &Migration) -> bool {
         migration.rule.slows_guest && self.percent < MOST
     }
 
     /// Takes note of what was changed and sent, and slows the guest if that is too much.
+    #[inline(always)]
     pub fn look(&mut self, migration: &Migration, now: f64, changed: f64, pushed: f64) {
         if !migration.rule.slows_guest {
             return;
         }
-        self.tick = migration.tick.map_or(0.0, |tick| tick.as_secs_f64());
         self.changed += changed;
         if now <= self.looked + 1.0 {
             return;
@@ -75,14 +77,20 @@ impl Throttle {
             self.times_high += 1;
             if self.times_high >= 2 {
                 self.times_high = 0;
-                self.percent = match self.percent {
-                    0 => FIRST,
-                    percent => (percent + STEP).min(MOST),
-                };
+                self.slow_down(migration);
             }
         }
         self.looked = now;
         self.pushed = pushed;
         self.changed = 0.0;
+    }
+
+    fn slow_down(&mut self, migration: &Migration) {
+        self.percent = match self.percent {
+            0 => FIRST,
+            percent => (percent + STEP).min(MOST),
+        };
+        let rate = migration.writer.rate.bytes_per_second() as f64 * self.speed();
+        self.writer.rate = ByteRate::from_bytes_per_second(rate as u64);
     }
 }

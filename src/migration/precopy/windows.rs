@@ -18,15 +18,17 @@
 //!
 //! Assumed: what is written again is sent first, and zeros last. Slices are not counted one by
 //! one: the number until pending < θ follows from a division, so a pass costs the same however
-//! long it is.
+//! long it is. Bands count millions of passes, so what each of them does is inlined, also in the
+//! small build for browsers.
 //!
 //! Sources: QEMU 10.2.2, migration/migration.c and ram.c; Linux, tcp_wmem and
 //! sk_stream_is_writeable for Q; 9 and 8 bytes and firmware measured with QEMU 7.2.
 
 use std::time::Duration;
 
+use super::progress::Progress;
 use super::throttle::Throttle;
-use super::{Limit, Migration, Outcome, Round, StallReason, Times};
+use super::{Limit, Migration, Outcome, Pass, StallReason, Times, Watch, has_limit};
 use super::{PAGE, changes_faster, goodput, in_bytes, limit_reached, permitted_rest, stall};
 use crate::migration::dirtying::Pattern;
 use crate::units::{Percent, seconds};
@@ -56,8 +58,8 @@ const SLICE: f64 = 0.051;
 const WINDOW: f64 = 0.1;
 
 /// How this migration ends.
-pub(super) fn outcome(migration: &Migration) -> Outcome {
-    let run = Run::new(migration);
+pub(super) fn outcome(migration: &Migration, watch: &mut Watch) -> Outcome {
+    let mut run = Run::new(migration);
     if run.cannot_end()
         && let reason = changes_faster(migration)
         && let StallReason::ChangesFasterThanSent { changed, permitted } = reason
@@ -65,8 +67,7 @@ pub(super) fn outcome(migration: &Migration) -> Outcome {
     {
         return stall(reason);
     }
-    let run = run.run(passes(migration), |_| {});
-    match run.end {
+    match run.run(most_passes(migration), watch) {
         End::Small if run.throttle.percent > 0 => Outcome::Slowed {
             times: run.times(),
             speed: Percent::from_hundredths((run.throttle.speed() * 10_000.0 + 0.5) as u64),
@@ -88,7 +89,7 @@ pub(super) fn least_limit(migration: &Migration) -> Duration {
     seconds(least / goodput(migration).max(1.0) * 0.999)
 }
 
-fn passes(migration: &Migration) -> u32 {
+fn most_passes(migration: &Migration) -> u32 {
     if migration.rule.slows_guest || must_end(migration, 1.0) {
         MOST_PASSES
     } else {
@@ -97,11 +98,11 @@ fn passes(migration: &Migration) -> u32 {
 }
 
 /// The passes of this migration, at most `most`.
-pub(super) fn rounds(migration: &Migration, most: usize) -> Vec<Round> {
-    let mut table = Vec::new();
+pub(super) fn passes(migration: &Migration, most: usize) -> Vec<Pass> {
+    let mut watch = Watch::noting();
     let counted = u32::try_from(most).unwrap_or(u32::MAX).min(MOST_PASSES);
-    Run::new(migration).run(counted, |round| table.push(round));
-    table
+    Run::new(migration).run(counted, &mut watch);
+    watch.passes.unwrap_or_default()
 }
 
 /// Whether it must, without counting: what the guest changes in the shortest pass is less than
@@ -129,31 +130,8 @@ enum End {
     Limit(Limit),
     /// Nothing can be sent.
     NoGoodput,
-    /// The passes repeat each other, or are too many.
+    /// The passes repeat each other, or are too many, or take too long.
     Never,
-}
-
-/// By how much less is pending after each pass.
-#[derive(Default)]
-struct Shrinking {
-    before: f64,
-    /// By how much it changed in each of the last passes.
-    steps: [f64; 3],
-}
-
-impl Shrinking {
-    /// Notes what is pending; by how much at most it shrinks in a pass from now on, if its last steps tell.
-    fn look(&mut self, pending: f64) -> f64 {
-        let [second, third, _] = self.steps;
-        let first = (self.before - pending).abs();
-        self.before = pending;
-        self.steps = [first, second, third];
-        if first <= second && second <= third {
-            first
-        } else {
-            f64::INFINITY
-        }
-    }
 }
 
 /// The state of the loop; bytes of pages unless said otherwise.
@@ -165,6 +143,11 @@ struct Run<'a> {
     /// What is sent between two looks: a sender that waits for its socket looks at the clock when it wakes.
     slice: f64,
     permitted: f64,
+    /// How many times smaller a change is than its page.
+    delta: f64,
+    /// The working set, and the memory in use outside of it.
+    set: f64,
+    outside: f64,
     /// Not yet sent once.
     first: f64,
     /// Pages of zeros not yet looked at, and how long one takes.
@@ -186,7 +169,6 @@ struct Run<'a> {
     room: f64,
     passes: u32,
     throttle: Throttle,
-    end: End,
 }
 
 impl<'a> Run<'a> {
@@ -197,12 +179,16 @@ impl<'a> Run<'a> {
             0 => rate,
             path => path as f64,
         };
+        let set = migration.writer.working_set.bytes();
         Run {
             migration,
             rate,
             path,
             slice: (rate * SLICE / WAKE).ceil() * WAKE / WIRE,
             permitted: permitted_rest(migration),
+            delta: migration.delta_ratio.factor().max(1.0),
+            set,
+            outside: (migration.in_use.bytes() - set).max(0.0),
             first: migration.in_use.bytes() + DEVICE_PAGES * PAGE,
             zeros: unused.max(0.0) / PAGE,
             zero_page: migration.zero_page.as_secs_f64(),
@@ -216,8 +202,7 @@ impl<'a> Run<'a> {
             window: 0.0,
             room: rate * WINDOW / WIRE,
             passes: 0,
-            throttle: Throttle::default(),
-            end: End::Never,
+            throttle: Throttle::of(migration),
         }
     }
 
@@ -233,86 +218,80 @@ impl<'a> Run<'a> {
     /// cap.
     fn least_permitted(&self) -> f64 {
         let (writer, rule) = (&self.migration.writer, &self.migration.rule);
-        let is_stopped = rule.rounds.is_some() || rule.sent_times_memory.is_some();
+        let is_stopped = has_limit(self.migration);
         let is_in_order = writer.pattern == Pattern::Sequential;
         if self.rate <= 0.0 || self.capped() || is_stopped || rule.slows_guest || is_in_order {
             return 0.0;
         }
-        let slice = self.slice * self.migration.delta_ratio.factor().max(1.0);
+        let slice = self.slice * self.delta;
         if writer.changes_less(SLICE, slice) {
             return 0.0;
         }
         writer.working_set.bytes() * (1.0 - slice / writer.distinct_bytes(SLICE))
     }
 
-    fn run(mut self, most: u32, mut note: impl FnMut(Round)) -> Run<'a> {
+    /// Counts at most `most` passes.
+    fn run(&mut self, most: u32, watch: &mut Watch) -> End {
         if self.rate <= 0.0 {
-            self.end = End::NoGoodput;
-            return self;
+            return End::NoGoodput;
         }
-        // The state is compared with the one after 1, 2, 4, … passes: a cycle returns to it.
-        let mut mark = (f64::INFINITY, 0.0, 0, 0.0);
-        let mut shrinking = Shrinking::default();
-        while self.passes < most {
+        let migration = self.migration;
+        let (has_limit, mut progress) = (has_limit(migration), Progress::NONE);
+        let until = watch.until - migration.fixed.setup.as_secs_f64();
+        while self.passes < most && self.now <= until {
             let (pushed, began) = (self.pushed, self.now);
             self.send();
             self.collect();
-            note(Round {
-                sent: in_bytes(self.pushed - pushed),
-                time: seconds(self.now - began),
-                left: in_bytes(self.pending()),
-            });
-            if self.pending() < self.permitted {
-                self.end = End::Small;
-                break;
+            let left = self.pending();
+            if let Some(passes) = &mut watch.passes {
+                let (sent, time) = (self.pushed - pushed, self.now - began);
+                passes.push(Pass { sent, time, left });
             }
-            if let Some(limit) = limit_reached(self.migration, self.passes, self.pushed) {
-                self.end = End::Limit(limit);
-                break;
+            if left < self.permitted {
+                return End::Small;
+            }
+            if has_limit && let Some(limit) = limit_reached(migration, self.passes, self.pushed) {
+                return End::Limit(limit);
             }
             // From the third pass on changes are sent instead of pages: no cycle begins before.
-            let percent = self.throttle.percent;
-            let state = (self.pending(), self.room, percent, self.delta());
-            let same = |one: f64, other: f64| (one - other).abs() < 1.0;
-            let returned = same(state.0, mark.0)
-                && same(state.1, mark.1)
-                && (state.2, state.3) == (mark.2, mark.3);
-            if returned && !self.throttle.may_grow(self.migration) {
+            let state = (left, self.room, self.throttle.percent, self.delta());
+            if progress.has_returned(state, self.passes) && !self.throttle.may_grow(migration) {
                 break;
             }
-            // What shrinks ever slower, and too slowly for all passes that are left, stays.
-            let most_less = shrinking.look(self.pending()) * f64::from(most - self.passes);
-            let is_hopeless = most_less < self.pending() - self.permitted;
-            if is_hopeless && !self.migration.rule.slows_guest {
+            if !migration.rule.slows_guest
+                && progress.shrinks_by(left) * f64::from(most - self.passes) < left - self.permitted
+            {
                 break;
-            }
-            if self.passes.is_power_of_two() {
-                mark = state;
             }
         }
-        self
+        End::Never
     }
 
+    #[inline(always)]
     fn pending(&self) -> f64 {
         self.first + self.zeros * PAGE + self.again
     }
 
+    #[inline(always)]
     fn capped(&self) -> bool {
         self.path > self.rate
     }
 
     /// How many times smaller a page becomes that is sent again.
+    #[inline(always)]
     fn delta(&self) -> f64 {
         match self.passes {
             0 | 1 => 1.0,
-            _ => self.migration.delta_ratio.factor().max(1.0),
+            _ => self.delta,
         }
     }
 
     /// Sends until a look finds that pending < θ, or nothing is left.
+    #[inline(always)]
     fn send(&mut self) {
-        let first = self.portion(self.first, 1.0);
-        self.first -= first;
+        if self.first > 0.0 {
+            self.first -= self.portion(self.first, 1.0);
+        }
         if self.first > 0.0 || self.passes > 0 && self.pending() < self.permitted {
             return;
         }
@@ -337,17 +316,17 @@ impl<'a> Run<'a> {
     }
 
     /// Sends pages out of `have` until a look finds that pending < θ; how much that was.
+    #[inline(always)]
     fn portion(&mut self, have: f64, smaller: f64) -> f64 {
-        if have <= 0.0 {
-            return 0.0;
-        }
         let over = self.pending() - self.permitted;
         if self.capped() {
             return self.portion_in_windows(have, over, smaller);
         }
+        // The divisions need not wait for the last pass if they are of what stays the same.
         let slice = self.slice * smaller;
-        let portion = have.min(slice * ((over / slice).floor() + 1.0).max(1.0));
-        self.push(portion * WIRE / smaller);
+        let looks = (over * (1.0 / slice)).floor() + 1.0;
+        let portion = lesser(have, slice * greater(looks, 1.0));
+        self.push(portion * (WIRE / smaller));
         portion
     }
 
@@ -382,34 +361,36 @@ impl<'a> Run<'a> {
     }
 
     /// Hands wire bytes to the sockets of a link, which take Q more than was sent.
+    #[inline(always)]
     fn push(&mut self, bytes: f64) {
         self.pushed += bytes;
         if self.capped() {
             return;
         }
-        let taken = self.idle + (self.pushed - IN_FLIGHT) / self.rate;
-        self.now = self.now.max(taken);
-        let empty = self.idle + self.pushed / self.rate;
-        self.idle += (self.now - empty).max(0.0);
+        let each_byte = 1.0 / self.rate;
+        let empty = self.idle + self.pushed * each_byte;
+        self.now = greater(self.now, empty - IN_FLIGHT * each_byte);
+        if self.now > empty {
+            self.idle += self.now - empty;
+        }
     }
 
     /// Collects what the guest has changed since the last time.
+    #[inline(always)]
     fn collect(&mut self) {
-        let writer = self.throttle.slowed(self.migration);
-        let set = writer.working_set.bytes();
+        let (writer, set) = (&self.throttle.writer, self.set);
         let fresh = writer.distinct_bytes(self.now - self.collected);
         self.collected = self.now;
         self.passes += 1;
         let mut counted = 0.0;
         if set > 0.0 && fresh > 0.0 {
             let meets = match writer.pattern {
-                Pattern::Sequential => (self.again_before + fresh - set).max(0.0),
+                Pattern::Sequential => greater(self.again_before + fresh - set, 0.0),
                 Pattern::Random | Pattern::Skewed => fresh,
             };
-            let outside = (self.migration.in_use.bytes() - set).max(0.0);
-            let unsent = (self.first - DEVICE_PAGES * PAGE - outside).max(0.0);
-            let twice = (self.again * meets + unsent * fresh) / set;
-            counted = (fresh - twice).max(0.0).min(set - self.again.min(set));
+            let unsent = greater(self.first - DEVICE_PAGES * PAGE - self.outside, 0.0);
+            let twice = self.again / set * meets + unsent / set * fresh;
+            counted = lesser(greater(fresh - twice, 0.0), set - lesser(self.again, set));
         }
         self.again += counted;
         self.again_before = self.again;
@@ -454,4 +435,16 @@ impl<'a> Run<'a> {
             rest: in_bytes(rest),
         }
     }
+}
+
+/// The greater of two numbers. `f64::max` also minds what is no number, for which WebAssembly calls a function.
+#[inline(always)]
+fn greater(one: f64, other: f64) -> f64 {
+    if one > other { one } else { other }
+}
+
+/// The lesser of two numbers.
+#[inline(always)]
+fn lesser(one: f64, other: f64) -> f64 {
+    if one < other { one } else { other }
 }
