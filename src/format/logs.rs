@@ -54,11 +54,14 @@ pub fn migrations(text: &str) -> Vec<Logged> {
     done
 }
 
+/// What Proxmox VE logs just before it copies memory: the last of these lines counts.
+const COPY_BEGINS: [&str; 2] = ["starting online/live migration", "start migrate command to"];
+
 #[derive(Default)]
 struct Reader {
     done: Vec<Logged>,
     now: Logged,
-    /// When memory began to be copied, in seconds of the log's clock.
+    /// When memory began to be copied, in seconds of its day.
     began: Option<f64>,
     /// The last time of day that was read: lists have it in a line of its own, before the event.
     clock: Option<f64>,
@@ -98,8 +101,13 @@ impl Reader {
         if let Some(rest) = after(line, "starting migration of VM ") {
             self.finish();
             self.now.vm = word(rest).to_owned();
-        } else if line.contains("start migrate command to") {
-            self.began = clock(line);
+        } else if COPY_BEGINS.iter().any(|words| line.contains(words)) {
+            self.began = times_of_day(line).next();
+        } else if line.contains("migration status: active (") {
+            // Up to version 6: “(transferred 238587094, remaining 4045824000), total 4312604672)”.
+            self.now.sent = bytes(line, "transferred ");
+            self.now.memory = bytes(line, "total ");
+            self.copied_until(times_of_day(line).next());
         } else if let Some(rest) = after(line, "transferred ").filter(|_| line.contains("VM-state"))
         {
             // “4.4 GiB of 8.0 GiB VM-state”, and at the end only what was sent.
@@ -109,24 +117,24 @@ impl Reader {
                 .map(|size| parse_memory(size, Memory::ZERO).ok());
             self.now.sent = sizes.next().flatten().or(self.now.sent);
             self.now.memory = sizes.next().flatten().or(self.now.memory);
-            self.copied_until(clock(line));
+            self.copied_until(times_of_day(line).next());
         } else if let Some(rest) = after(line, "- downtime ") {
             self.now.downtime = time(rest);
         } else if let Some(rest) = after(line, "migration finished successfully (duration ") {
             let parts = rest
                 .split([':', ')'])
                 .map_while(|part| part.parse::<u64>().ok());
-            let total = parts.fold(0, |sum, part| sum * 60 + part);
+            let total = parts.fold(0u64, |sum, part| {
+                sum.saturating_mul(60).saturating_add(part)
+            });
             self.now.total = Some(Duration::from_secs(total));
             self.finish();
         }
     }
 
     fn copied_until(&mut self, now: Option<f64>) {
-        let copying = now.zip(self.began).map(|(now, began)| now - began);
-        if let Some(copying) = copying.filter(|copying| *copying > 0.0) {
-            self.now.copying = Some(seconds(copying));
-        }
+        let copying = self.began.zip(now).map(|(began, now)| between(began, now));
+        self.now.copying = copying.filter(|time| !time.is_zero()).or(self.now.copying);
     }
 
     fn libvirt(&mut self, line: &str) {
@@ -172,13 +180,9 @@ impl Reader {
             self.now.setup = time(rest);
         } else if let Some(rest) = after(line, "Migration running for ") {
             self.begin(instance);
-            let bytes = |name: &str| {
-                let value = after(line, name)?.split([',', ')']).next()?;
-                Some(Memory::from_bytes_up(value.trim().parse().ok()?))
-            };
             self.now.copying = time(rest);
-            self.now.sent = bytes("processed=");
-            self.now.memory = bytes("total=");
+            self.now.sent = bytes(line, "processed=");
+            self.now.memory = bytes(line, "total=");
         } else if line.contains("Migration operation has completed") {
             self.finish();
         }
@@ -328,6 +332,12 @@ fn after<'a>(line: &'a str, words: &str) -> Option<&'a str> {
     line.split_once(words).map(|(_, rest)| rest)
 }
 
+/// The number of bytes that stands after these words.
+fn bytes(line: &str, words: &str) -> Option<Memory> {
+    let value = after(line, words)?.split([',', ')']).next()?;
+    Some(Memory::from_bytes_up(value.trim().parse().ok()?))
+}
+
 fn word(text: &str) -> &str {
     text.split_whitespace().next().unwrap_or_default()
 }
@@ -344,15 +354,4 @@ fn time(text: &str) -> Option<Duration> {
     } else {
         number
     }))
-}
-
-/// The time at the begin of a line, “2026-01-05 10:00:04”, in seconds from some day on.
-fn clock(line: &str) -> Option<f64> {
-    let mut words = line.split([' ', 'T']);
-    let day: f64 = words.next()?.rsplit('-').next()?.parse().ok()?;
-    let time = words.next()?.split(':').map(str::parse::<f64>);
-    let time = time
-        .map_while(Result::ok)
-        .fold(0.0, |sum, part| sum * 60.0 + part);
-    Some(day * 86_400.0 + time)
 }

@@ -100,7 +100,17 @@ fn formula(migration: &Migration) -> (&'static str, &'static str) {
 fn rest(migration: &Migration) -> Option<Input> {
     let left = precopy::outcome(migration).times()?.rest;
     let origin = match migration.rest {
-        Some(part) => format!("{part} of what the stop rule permits, as is usual"),
+        Some(rest) => {
+            let more = if rest.of_slice.is_some() && migration.passes == MigrationLoop::Windows {
+                ", or all of it if the guest changes as much"
+            } else {
+                ""
+            };
+            format!(
+                "{} of what the stop rule permits, as is usual{more}",
+                rest.usual
+            )
+        }
         None => "what the last round has left".to_owned(),
     };
     Some(Input::new("left when the VM stops, V_last", left, origin))

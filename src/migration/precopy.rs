@@ -6,7 +6,8 @@
 //!
 //! How much is left when the VM stops is a saw-tooth over memory, rate and link: a few MiB more make
 //! one round more, and the rest small. Where a plan does not say all of them, a usual part of the permitted
-//! rest is left instead.
+//! rest is left instead. QEMU stops a guest that keeps writing as soon as its limit lets it, so where the
+//! dirty rate is known, that much is left at least.
 
 mod postcopy;
 mod progress;
@@ -57,10 +58,20 @@ pub struct Migration {
     pub tick: Option<Duration>,
     /// How the permitted downtime grows where the migration does not end with it.
     pub rises: Option<Rising>,
-    /// The part of the permitted rest that is left when the VM stops; `None`: the model says it.
-    pub rest: Option<Percent>,
+    /// What is left when the VM stops; `None`: the model says it.
+    pub rest: Option<Rest>,
     /// Finding that a page is zero.
     pub zero_page: Duration,
+}
+
+/// What is left when a VM stops of which too little is known to count it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Rest {
+    /// The part of the permitted rest that is usual.
+    pub usual: Percent,
+    /// By which part of a slice QEMU stops a guest below its limit that keeps writing; `None`: the dirty rate
+    /// is not entered, so nobody knows whether it does.
+    pub of_slice: Option<Percent>,
 }
 
 /// How a live migration ends.
@@ -218,16 +229,16 @@ fn with_one_limit(migration: &Migration, watch: &mut Watch) -> Outcome {
         MigrationLoop::Windows => windows::outcome(migration, watch),
     };
     match (outcome, migration.rest) {
-        (Outcome::Converged(times), Some(part)) => {
-            Outcome::Converged(with_rest(migration, times, part))
+        (Outcome::Converged(times), Some(rest)) => {
+            Outcome::Converged(with_rest(migration, times, rest))
         }
-        (Outcome::Slowed { times, speed }, Some(part)) => Outcome::Slowed {
-            times: with_rest(migration, times, part),
+        (Outcome::Slowed { times, speed }, Some(rest)) => Outcome::Slowed {
+            times: with_rest(migration, times, rest),
             speed,
         },
         // More is left than is permitted, so no less than usual.
-        (Outcome::Forced { times, limit }, Some(part)) => {
-            let usual = with_rest(migration, times, part);
+        (Outcome::Forced { times, limit }, Some(rest)) => {
+            let usual = with_rest(migration, times, rest);
             let times = if usual.rest > times.rest {
                 usual
             } else {
@@ -239,8 +250,8 @@ fn with_one_limit(migration: &Migration, watch: &mut Watch) -> Outcome {
     }
 }
 
-/// These times where this part of the permitted rest is left when the VM stops.
-fn with_rest(migration: &Migration, times: Times, part: Percent) -> Times {
+/// These times where such a rest is left when the VM stops.
+fn with_rest(migration: &Migration, times: Times, rest: Rest) -> Times {
     let speed = match migration.final_goodput.bytes_per_second() {
         0 => goodput(migration),
         speed => speed as f64,
@@ -248,13 +259,18 @@ fn with_rest(migration: &Migration, times: Times, part: Percent) -> Times {
     if speed <= 0.0 {
         return times;
     }
-    let in_use = migration.in_use.bytes();
-    // A round leaves no more than the first one; QEMU stops before it has sent all of a pass.
-    let most = match migration.passes {
-        MigrationLoop::Rounds => left_of(in_use, migration, &migration.writer),
-        MigrationLoop::Windows => in_use,
+    let (in_use, permitted) = (migration.in_use.bytes(), permitted_rest(migration));
+    let usual = permitted * rest.usual.factor();
+    let changed = || left_of(in_use, migration, &migration.writer);
+    let rest = match migration.passes {
+        // A round leaves no more than the first one.
+        MigrationLoop::Rounds => usual.min(changed()),
+        // QEMU stops before it has sent all of a pass.
+        MigrationLoop::Windows => {
+            let busy = |part| windows::busy_rest(migration, permitted, part).min(changed());
+            usual.max(rest.of_slice.map_or(0.0, busy)).min(in_use)
+        }
     };
-    let rest = (permitted_rest(migration) * part.factor()).min(most);
     let copying = seconds(rest / speed);
     let downtime = copying.saturating_add(migration.fixed.resume);
     let before = |total: Duration, downtime: Duration| total.saturating_sub(downtime);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::dirtying::Writer;
 use super::goodput;
-use super::precopy::Migration;
+use super::precopy::{Migration, Rest};
 use super::quick::{Obstacle, Quick};
 use crate::migration::Detection;
 use crate::model::platform::{LiveFixed, MigrationLoop, Platform, SavedState};
@@ -37,9 +37,8 @@ pub struct VmInputs {
     pub restarts_to_move: bool,
     /// Whether it can run on no other host than its own, so that it never moves.
     pub is_bound: bool,
-    /// The part of the permitted rest that is left when it stops; `None`: the model says it, since all that it
-    /// depends on is entered.
-    pub rest: Option<Percent>,
+    /// What is left when it stops; `None`: the model says it, since all that it depends on is entered.
+    pub rest: Option<Rest>,
 }
 
 /// Everything about a plan that all migrations have in common.
@@ -73,7 +72,10 @@ impl VmInputs {
             restarts: group.restarts(),
             restarts_to_move: group.restarts_to_move,
             is_bound: group.is_bound(),
-            rest: (!is_described).then_some(USUAL_REST),
+            rest: (!is_described).then_some(Rest {
+                usual: USUAL_REST,
+                of_slice: entered.dirty_rate.map(|_| of_slice(&Case::LIKELY)),
+            }),
         }
     }
 
@@ -97,13 +99,19 @@ impl VmInputs {
     pub fn in_case(self, group: &VmGroup, case: &Case) -> VmInputs {
         let (workload, writer) = (&group.workload, self.writer);
         let has_memory = group.memory_in_use.is_some();
-        let in_use = case.memory_in_use(self.in_use, has_memory);
+        let mut in_use = case.memory_in_use(self.in_use, has_memory);
         let set = writer.working_set;
         let set = case.memory(Unsure::WorkingSet, set, workload.working_set.is_some());
+        if !has_memory && workload.working_set.is_some() {
+            in_use = in_use.max(set);
+        }
         let has_rate = workload.dirty_rate.is_some();
-        let rest = self.rest.map(|part| {
-            let part = part.hundredths() as f64 * case.factor(Unsure::Rest, false);
-            Percent::from_hundredths(part as u64)
+        let rest = self.rest.map(|rest| {
+            let part = rest.usual.hundredths() as f64 * case.factor(Unsure::Rest, false);
+            Rest {
+                usual: Percent::from_hundredths(part as u64),
+                of_slice: rest.of_slice.map(|_| of_slice(case)),
+            }
         });
         VmInputs {
             in_use: in_use.min(self.assigned),
@@ -117,6 +125,11 @@ impl VmInputs {
             ..self
         }
     }
+}
+
+/// Where in a slice a limit lies is an accident: each place is as likely.
+fn of_slice(case: &Case) -> Percent {
+    Percent::from_hundredths(((1.0 - case.share(Unsure::Rest)) * 10_000.0) as u64)
 }
 
 impl Environment {

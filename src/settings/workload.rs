@@ -76,7 +76,7 @@ impl WorkloadInForce {
 
 /// The memory that each VM of a group uses, as entered, or a share of what is assigned to it: the
 /// platform's, but databases and caches fill their memory, and idle guests have touched little more than
-/// when they had just started.
+/// when they had just started. What is entered to change again and again is in use in any case.
 pub fn memory_in_use(vm: &VmGroup, platform: PlatformId) -> Setting<Memory> {
     use WorkloadProfile::{Cache, DatabaseRead, DatabaseWrite, Idle};
     let usual = platform.facts().memory_in_use;
@@ -87,6 +87,9 @@ pub fn memory_in_use(vm: &VmGroup, platform: PlatformId) -> Setting<Memory> {
     };
     let assigned = vm.memory.assigned();
     let in_use = assigned.share(share.value).max(JUST_STARTED).min(assigned);
-    let in_use = share.with(in_use);
+    let in_use = match vm.workload.working_set {
+        Some(set) if set > in_use => Fact::read(set.min(assigned), "the working set of the VM"),
+        _ => share.with(in_use),
+    };
     Setting::of(vm.memory_in_use, in_use)
 }

@@ -89,6 +89,12 @@ pub(super) fn least_limit(migration: &Migration) -> Duration {
     seconds(least / goodput(migration).max(1.0) * 0.999)
 }
 
+/// What is still to arrive when a guest is stopped that changes more than is permitted: a look finds that
+/// pending is this part of a slice below the limit, and the sockets are full.
+pub(super) fn busy_rest(migration: &Migration, permitted: f64, part: Percent) -> f64 {
+    permitted - shortest_pass(migration) * part.factor() + IN_FLIGHT
+}
+
 fn most_passes(migration: &Migration) -> u32 {
     if migration.rule.slows_guest || must_end(migration, 1.0) {
         MOST_PASSES

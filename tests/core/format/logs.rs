@@ -122,6 +122,26 @@ fn events_of_hyper_v_may_be_a_list() {
     );
 }
 
+/// Up to version 6 it counted bytes, and not every version says when it gave the command.
+#[test]
+fn older_tasks_say_the_same_in_bytes() {
+    let older = only(
+        "2020-03-31 23:59:50 starting migration of VM 201 to node 'north2' (192.0.2.12)
+2020-03-31 23:59:54 starting online/live migration on unix:/run/qemu-server/201.migrate
+2020-04-01 00:00:04 migration status: active (transferred 4294967296, remaining 1024), total 8589934592)
+2020-04-01 00:00:05 migration speed: 744.73 MB/s - downtime 61 ms
+2020-04-01 00:00:09 migration finished successfully (duration 00:00:19)",
+    );
+    let sent = Some(Memory::from_gib(4));
+    assert_eq!(
+        older,
+        Logged {
+            sent,
+            ..only(PROXMOX)
+        }
+    );
+}
+
 /// Since its version 9, Proxmox says once more at the end what was sent.
 #[test]
 fn the_last_line_of_a_task_counts() {

@@ -41,6 +41,20 @@ fn the_band_of_an_idle_vm_is_that_of_its_memory_and_its_share() {
     check_near(high, likely * 1.08 / 0.96, 0.03);
 }
 
+/// Whatever else a guest has touched, what it changes again and again has to be sent.
+#[test]
+fn a_working_set_that_is_entered_is_in_use() {
+    let mut vm = half_used();
+    vm.memory_in_use = None;
+    vm.workload.working_set = Some(Memory::from_gib(8));
+    let likely = VmInputs::of(&vm, PlatformId::KvmPacemaker);
+    assert_eq!(likely.in_use, Memory::from_gib(8));
+    for case in band::Case::draws() {
+        let drawn = likely.in_case(&vm, case);
+        assert!(drawn.in_use >= drawn.writer.working_set, "{drawn:?}");
+    }
+}
+
 #[track_caller]
 fn check_matters(change: impl Fn(&mut VmGroup, &mut Plan), expect: Unsure) {
     let mut plan = plan(PlatformId::KvmPacemaker, &[half_used()]);

@@ -44,6 +44,8 @@ pub struct Known {
     pub setup_ms: Option<u64>,
     /// Nanoseconds for an empty page: QEMU of that time looked for them without AVX2.
     pub empty_page: Option<u32>,
+    /// Whether the speed was a limit of QEMU, which ends when the VM stops, on a link that is not told.
+    pub is_capped: bool,
 }
 
 const NOTHING: Known = Known {
@@ -53,6 +55,7 @@ const NOTHING: Known = Known {
     working_set_mib: None,
     setup_ms: None,
     empty_page: None,
+    is_capped: false,
 };
 
 /// A guest of which so much memory was sent: its log says that, and not how fast memory changes.
@@ -80,6 +83,13 @@ const fn around(setup_ms: u64, known: Known) -> Known {
 const fn looking_slowly(known: Known) -> Known {
     Known {
         empty_page: Some(1_000),
+        ..known
+    }
+}
+
+const fn capped(known: Known) -> Known {
+    Known {
+        is_capped: true,
         ..known
     }
 }
@@ -184,8 +194,8 @@ pub static UNSEEN: [Point; 38] = [
     point("QEMU mailing list 2016: just booted", KvmPacemaker, (8192, 10.0), (Some(1.894), None), Some(looking_slowly(reached(1_122, sent(389))))),
     point("QEMU mailing list 2016: filled", KvmPacemaker, (8192, 10.0), (Some(7.436), None), Some(reached(1_122, sent(7_955)))),
     point("Proxmox: a busy Kubernetes worker", Proxmox, (16384, 1.0), (Some(154.0), Some(0.023)), Some(NOTHING_FREE)),
-    point("DPDK documentation, 32 MiB/s", KvmPacemaker, (1536, 0.268), (Some(11.834), Some(0.018)), Some(sent(380))),
-    point("DPDK documentation, 32 MiB/s, another card", KvmPacemaker, (1536, 0.268), (Some(11.619), Some(0.005)), Some(sent(371))),
+    point("DPDK documentation, 32 MiB/s", KvmPacemaker, (1536, 0.268), (Some(11.834), Some(0.018)), Some(capped(sent(380)))),
+    point("DPDK documentation, 32 MiB/s, another card", KvmPacemaker, (1536, 0.268), (Some(11.619), Some(0.005)), Some(capped(sent(371)))),
     point("QEMU mailing list 2020: random writes of 800 MB/s", KvmPacemaker, (24576, 10.0), (Some(55.0), None), None),
     point("Hosts A: sysbench, 1 vCPU, 1 GiB", KvmPacemaker, (1024, 1.0), (Some(5.75), Some(0.162)), Some(sent(634))),
     point("Hosts A: sysbench, 1 vCPU, 2 GiB", KvmPacemaker, (2048, 1.0), (Some(6.19), Some(0.168)), Some(sent(654))),
@@ -214,11 +224,11 @@ pub static UNSEEN: [Point; 38] = [
     point("Hosts B: sysbench, 8 GiB", KvmPacemaker, (8192, 1.0), (Some(8.38), Some(0.023)), Some(sent(880))),
     point("Hosts B: sysbench, 12 GiB", KvmPacemaker, (12288, 1.0), (Some(9.35), Some(0.035)), Some(sent(965))),
     point("Hosts B: sysbench, 16 GiB", KvmPacemaker, (16384, 1.0), (Some(10.42), Some(0.026)), Some(sent(1038))),
-    point("Thesis on QEMU, 128 MiB/s: PostgreSQL", KvmPacemaker, (8192, 1.074), (Some(17.188), Some(0.0153)), Some(sent(2243))),
-    point("QEMU, 128 MiB/s: nearly idle", KvmPacemaker, (4096, 1.074), (Some(5.503), Some(0.099)), Some(sent(701))),
-    point("QEMU, 128 MiB/s: 1.6 GB of 2 GiB", KvmPacemaker, (2048, 1.074), (Some(12.95), Some(0.104)), Some(sent(1604))),
-    point("QEMU, 32 MiB/s: nearly idle", KvmPacemaker, (8192, 0.268), (Some(15.549), Some(0.113)), Some(sent(497))),
-    point("QEMU on POWER9, 128 MiB/s", KvmPacemaker, (16384, 1.074), (Some(20.873), Some(0.062)), Some(sent(2552))),
+    point("Thesis on QEMU, 128 MiB/s: PostgreSQL", KvmPacemaker, (8192, 1.074), (Some(17.188), Some(0.0153)), Some(capped(sent(2243)))),
+    point("QEMU, 128 MiB/s: nearly idle", KvmPacemaker, (4096, 1.074), (Some(5.503), Some(0.099)), Some(capped(sent(701)))),
+    point("QEMU, 128 MiB/s: 1.6 GB of 2 GiB", KvmPacemaker, (2048, 1.074), (Some(12.95), Some(0.104)), Some(capped(sent(1604)))),
+    point("QEMU, 32 MiB/s: nearly idle", KvmPacemaker, (8192, 0.268), (Some(15.549), Some(0.113)), Some(capped(sent(497)))),
+    point("QEMU on POWER9, 128 MiB/s", KvmPacemaker, (16384, 1.074), (Some(20.873), Some(0.062)), Some(capped(sent(2552)))),
 ];
 
 /// A guest whose writes were counted; what it touched in all is more than what it writes again.

@@ -7,7 +7,8 @@
 use std::time::Duration;
 
 use headroom::migration::band::{Band, Bands, Range};
-use headroom::migration::{Detection, START_UP, boot, range};
+use headroom::migration::precopy::outcome;
+use headroom::migration::{Detection, Environment, START_UP, VmInputs, boot, range};
 use headroom::model::{Plan, PlatformId, Transport, VmGroup, WorkloadProfile};
 use headroom::settings::choices::Choice;
 use headroom::settings::ranges::{Case, Unsure};
@@ -44,6 +45,11 @@ fn informed(point: &Point, known: &Known) -> Plan {
     let setup = known.setup_ms.or(by_qemu);
     plan.network.setup = setup.map(Duration::from_millis);
     plan.network.empty_page = known.empty_page;
+    if known.is_capped {
+        let bytes = (point.gigabits * 1e9 / 8.0) as u64;
+        plan.network.bandwidth_cap = Some(ByteRate::from_bytes_per_second(bytes));
+        plan.network.link_speed = None;
+    }
     if let Some(reached) = known.megabytes {
         // What a connection reached is known, whatever held it back.
         let reached = BitRate::from_bits_per_second(8_000_000 * reached);
@@ -143,12 +149,13 @@ fn with_what_was_true(points: impl Iterator<Item = &'static Point>) -> (Count, f
     }
     let worst = totals.errors.iter().copied().fold(0.0, f64::max);
     println!(
-        "{} of {} totals inside, median error {:.3}, worst {worst:.3}; {} of {} downtimes",
+        "{} of {} totals inside, median error {:.3}, worst {worst:.3}; {} of {} downtimes, {:.3}",
         totals.inside,
         totals.all,
         median(&totals.errors),
         downtimes.inside,
-        downtimes.all
+        downtimes.all,
+        median(&downtimes.errors)
     );
     assert!(downtimes.share() >= 0.75, "{}", downtimes.share());
     assert!(median(&totals.errors) <= 0.1);
@@ -167,21 +174,57 @@ fn with_what_was_true_there_the_likely_time_is_near() {
     assert!(worst <= 0.5, "{worst}");
 }
 
-/// The first ones are the best known, so each of them lies in the band of what was true there.
+/// All that were published, with what was true there.
+fn informed_bands() -> impl Iterator<Item = (&'static Point, Band)> {
+    let all = POINTS.iter().chain(&LATER).chain(&UNSEEN);
+    all.filter_map(|point| Some((point, bands(&informed(point, point.known.as_ref()?)))))
+}
+
+/// QEMU stops a guest that keeps writing just below its limit, not at a usual part of it. Three of these six stood
+/// still for much longer than was permitted, for reasons that are not told.
 #[test]
-fn each_of_the_best_known_totals_lies_in_its_band() {
-    for point in &POINTS[..WELL_KNOWN] {
-        let Some((known, measured)) = point.known.as_ref().zip(point.total) else {
-            continue;
+fn a_guest_that_is_known_to_write_stands_still_for_all_that_is_permitted() {
+    let mut downtimes = Count::default();
+    for (point, band) in informed_bands() {
+        if point.known.is_some_and(|known| known.dirty.is_some()) {
+            downtimes.add(point.what, &band.downtime, point.downtime);
+        }
+    }
+    assert_eq!((downtimes.all, downtimes.inside), (6, 6));
+    let near = downtimes.errors.iter().filter(|error| **error <= 0.1);
+    assert_eq!(near.count(), 3, "{:?}", downtimes.errors);
+}
+
+/// Nobody has published how the other guests wrote, and the same guest stands still for 9 ms or for 130. So the
+/// likely downtime is held against the best that one time for each platform can be, chosen when all are known.
+#[test]
+fn other_downtimes_are_nearly_as_near_as_hindsight() {
+    for platform in [PlatformId::KvmPacemaker, PlatformId::Proxmox] {
+        let (mut downtimes, mut measured) = (Count::default(), Vec::new());
+        for (point, band) in informed_bands().filter(|(point, _)| point.platform == platform) {
+            downtimes.add(point.what, &band.downtime, point.downtime);
+            measured.extend(point.downtime);
+        }
+        let error_of = |ms: u32| {
+            let error = |measured: &f64| (f64::from(ms) / 1e3 / measured - 1.0).abs();
+            median(&measured.iter().map(error).collect::<Vec<_>>())
         };
-        let band = bands(&informed(point, known)).total;
-        let [low, high] = [band.low, band.high.unwrap()].map(|time| time.as_secs_f64());
-        let is_inside = low <= measured && measured <= high;
-        assert!(
-            is_inside,
-            "{}: {measured} s, {low:.2} to {high:.2}",
-            point.what
-        );
+        let best = (1..1_000).map(error_of).fold(f64::MAX, f64::min);
+        let found = median(&downtimes.errors);
+        println!("{platform:?}: {found:.2} off in the middle, with hindsight {best:.2}");
+        assert!(found <= best + 0.1, "{platform:?}: {found}, {best}");
+    }
+}
+
+/// The first ones are the best known, so each of their times lies in the band of what was true there.
+#[test]
+fn each_of_the_best_known_times_lies_in_its_band() {
+    for point in &POINTS[..WELL_KNOWN] {
+        let Some(known) = &point.known else { continue };
+        let (band, mut times) = (bands(&informed(point, known)), Count::default());
+        times.add(point.what, &band.total, point.total);
+        times.add(point.what, &band.downtime, point.downtime);
+        assert_eq!(times.inside, times.all, "{}", point.what);
     }
 }
 
@@ -287,5 +330,43 @@ fn a_sum_of_likely_values_is_in_the_middle() {
         };
         let below = Case::draws().filter(|case| start(case) < likely).count();
         assert!((8..=24).contains(&below), "{platform:?}: {below} of 32");
+    }
+}
+
+/// The likely total and downtime of the first VM, each as a multiple of the middle of its draws.
+fn of_the_middle(plan: &Plan) -> Option<[f64; 2]> {
+    let (environment, group) = (Environment::of(plan), &plan.vms[0]);
+    let times = |case: &Case| {
+        let vm = VmInputs::of(group, plan.platform).in_case(group, case);
+        let times = outcome(&environment.in_case(case).live(&vm)?).times()?;
+        Some([times.total, times.downtime].map(|time| time.as_secs_f64()))
+    };
+    let likely = times(&Case::LIKELY)?;
+    let draws = Case::draws().map(|case| times(case).unwrap_or([f64::MAX; 2]));
+    let all: Vec<[f64; 2]> = draws.chain([likely]).collect();
+    let middle = |at: usize| median(&all.iter().map(|times| times[at]).collect::<Vec<_>>());
+    Some([0, 1].map(|at| likely[at] / middle(at)))
+}
+
+/// The likely time is that of the likely inputs: no further from the 50th percentile of the draws than
+/// `docs/decisions.md` says.
+#[test]
+fn the_likely_time_is_as_near_the_middle_of_the_draws_as_is_said() {
+    for platform in PlatformId::all().filter(|id| id.facts().live_migration.value) {
+        let mut found = Vec::new();
+        for (step, gigabits) in (0..=8).flat_map(|step| [1, 10, 25].map(|link| (step, link))) {
+            let vm = VmGroup::new("vm", Memory::from_gib(1 << step), 2);
+            let mut plan = plan(platform, &[vm]);
+            plan.network.link_speed = Some(BitRate::from_gigabits(gigabits));
+            found.extend(of_the_middle(&plan));
+        }
+        // Of totals and of downtimes: the least and the most, for the middle VM and for each.
+        let allowed = [(0.95..=1.2, 0.3..=2.25), (0.6..=1.1, 0.15..=1.2)];
+        for (at, (middle, each)) in allowed.into_iter().enumerate() {
+            let found: Vec<f64> = found.iter().map(|both| both[at]).collect();
+            let is_near =
+                middle.contains(&median(&found)) && found.iter().all(|one| each.contains(one));
+            assert!(is_near, "{platform:?}: {found:.2?}");
+        }
     }
 }
