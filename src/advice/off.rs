@@ -66,12 +66,14 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
         member_name(&group.name, group.count, at.1)
     };
     // Copies on hosts that are off for a night are not written anew, and these hosts come back with their votes.
-    let standing = |count: u32| {
+    // But a place in which none stays on has taken along what stands there.
+    let standing = |count: u32, tried: &Tried| {
         let off: Vec<String> = order[..count as usize].iter().map(name).collect();
         let out = cluster
             .host_indices()
             .filter(|host| off.contains(&cluster.host_name(*host)));
-        ground.survives_beside(&out.collect::<Vec<HostIndex>>(), failures)
+        let for_a_night = ground.survives_beside(&out.collect::<Vec<HostIndex>>(), failures);
+        for_a_night.worse(Ground::of(&tried.cluster).survives_beside(&[], failures))
     };
     let most = serving
         .saturating_sub(failures.saturating_add(1))
@@ -82,14 +84,15 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
         // Of hosts to buy few are too few; here few may be off.
         let side = match tried.answer {
             Answer::Impossible(_) => Side::Above,
-            _ if standing(count).footing() != Footing::Kept => Side::Above,
+            _ if standing(count, &tried).footing() != Footing::Kept => Side::Above,
             Answer::Placed(_) => Side::Below,
             Answer::Undecided => Side::Open,
         };
         Some((side, tried))
     });
     let count = found.below.as_ref().map_or(0, |at| at.number as usize);
-    let too_many = found.above.as_ref().map_or(0, |at| at.number);
+    let above = found.above.as_ref();
+    let too_many = above.map_or(0, |at| at.number);
     let chosen = &order[..count];
     Some(Off {
         serving,
@@ -104,7 +107,7 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
             .iter()
             .map(|at| u64::from(idle_watts(plan, plan.hosts[at.0].cores.into())))
             .sum(),
-        too_many: standing(too_many),
+        too_many: above.map_or(Standing::FIRM, |at| standing(at.number, &at.tried)),
         tried: order[..too_many as usize].iter().map(name).collect(),
         found,
     })

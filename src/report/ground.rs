@@ -47,6 +47,15 @@ pub(super) fn at_target(answers: &Answers) -> Footing {
     answers.ground.after(answers.cluster.failures).footing()
 }
 
+/// Why a cluster survives no number of failures, not even 0.
+pub(super) fn why_nothing(cluster: &Cluster) -> &'static str {
+    match Ground::of(cluster).after(0).cause() {
+        Some(Cause::Votes) => "the cluster has no majority",
+        Some(Cause::Data) => "the data are not served",
+        None => "not all VMs have room",
+    }
+}
+
 /// What would help.
 pub(super) fn remedy(answers: &Answers) -> String {
     let failures = answers.cluster.failures;

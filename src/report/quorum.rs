@@ -47,6 +47,9 @@ pub(super) fn of_cluster(cluster: &Cluster) -> String {
     };
     let loss = Loss::of(cluster);
     let mut sentence = format!("{voters} {}", losable(&quorum, loss));
+    if let Some(lost) = lost_witness(cluster) {
+        sentence = format!("{sentence} {lost}");
+    }
     if quorum.place_matters() {
         let elsewhere = quorum.survived_if_elsewhere().unwrap_or_default();
         sentence += &format!(
@@ -57,6 +60,12 @@ pub(super) fn of_cluster(cluster: &Cluster) -> String {
         );
     }
     sentence
+}
+
+/// That the witness is taken to be gone before anything fails, which the plan says only of the hosts beside it.
+pub(super) fn lost_witness(cluster: &Cluster) -> Option<String> {
+    let is_lost = cluster.voters.has_witness() && cluster.voters.place.is_gone(&[]);
+    is_lost.then(|| "The witness counts as lost: where it stands, every host is off.".to_owned())
 }
 
 /// What ends the cluster when so many fail while these hosts are out: “1 of 3 votes would be left, and 2 are

@@ -70,7 +70,7 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
             let quorum = &answers.ground.quorum;
             let assumed = quorum::assumed(quorum, &[], answers.cluster.failures);
             variants
-                .chain(assumed)
+                .chain(assumed.or_else(|| quorum::lost_witness(&answers.cluster)))
                 .chain(left_out::besides(answers, tolerated))
                 .collect()
         },
@@ -89,7 +89,7 @@ pub fn beside(answers: &Answers, variant: Variant) -> String {
         }
     };
     let survived = match (variant.tolerated, variant.is_refuted) {
-        (None, true) => "not all VMs have room".to_owned(),
+        (None, true) => ground::why_nothing(&answers.cluster).to_owned(),
         (None, false) => "it is not proved that all VMs have room".to_owned(),
         (Some(0), true) => format!("not every one of {of} can be lost"),
         (Some(0), false) => format!("it is not proved that any 1 of {of} can be lost"),

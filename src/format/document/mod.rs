@@ -144,10 +144,7 @@ fn read(text: &str, version: u32) -> Result<Plan, Problem> {
         serde_json::from_str(text).map_err(|error| match doubled::doubled_key(text) {
             Some(key) => stands_twice(&shown(&key)),
             None => match field_at::field_at(text, &error) {
-                Some(path) => match settings::label(&path) {
-                    "" => unreadable(format!("“{}”: {error}", shown(&path))),
-                    label => unreadable(format!("“{path}” ({label}): {error}")),
-                },
+                Some(path) => wrong_value(&path, &error),
                 None => unreadable(&error),
             },
         })?;
@@ -191,6 +188,17 @@ fn check_texts(text: &str) -> Result<(), Problem> {
         }
     }
     Ok(())
+}
+
+fn wrong_value(path: &str, error: &serde_json::Error) -> Problem {
+    let mut told = error.to_string();
+    if field_at::is_no_word(error) {
+        told = told.replacen("value", "a word in quotes", 1);
+    }
+    match settings::label(path) {
+        "" => unreadable(format!("“{}”: {told}", shown(path))),
+        label => unreadable(format!("“{path}” ({label}): {told}")),
+    }
 }
 
 fn unreadable(error: impl fmt::Display) -> Problem {

@@ -2,6 +2,7 @@
 
 use super::super::Loss;
 use super::super::blocks::{AdviceText, Block, Cell, Row, Table};
+use super::super::ground::why_nothing;
 use super::next::details;
 use crate::advice::balance::{Balance, Level};
 use crate::base::words::{counted, vms};
@@ -100,7 +101,7 @@ fn row(balance: &Balance, level: &Level) -> Row {
         (_, some) => vms(some),
     };
     let then = match level.survives {
-        None => "not all VMs have room".to_owned(),
+        None => why_nothing(&balance.cluster).to_owned(),
         Some(0) => format!(
             "not every single {} may fail",
             Loss::of(&balance.cluster).noun(1)

@@ -10,7 +10,7 @@ use super::super::quorum::assumed;
 use super::super::verdict::verdict_so_far;
 use super::hosts::why_too_few;
 use crate::advice::off::Off;
-use crate::base::words::{capitalised, counted, list};
+use crate::base::words::{counted, list};
 use crate::cluster::HostIndex;
 use crate::model::{Plan, PlatformId, QuorumRule, StorageKind};
 use crate::placement::Answer;
@@ -128,7 +128,8 @@ fn why(off: &Off) -> String {
         }
     };
     match off.tried.as_slice() {
-        [] => capitalised(&why),
+        // A proof may begin with the name of a VM.
+        [] => why,
         tried => format!("With {} off: {why}", list(tried, NAMED)),
     }
 }

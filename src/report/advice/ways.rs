@@ -12,6 +12,7 @@ use crate::model::Plan;
 use crate::placement::{self, Answer};
 use crate::report::Loss;
 use crate::report::blocks::{Cell, Row, Table};
+use crate::report::ground::why_nothing;
 use crate::report::placement::moves_to;
 use crate::report::words::{memory, vms_of};
 use crate::settings::Effort;
@@ -123,7 +124,7 @@ fn hosts(cluster: &Cluster, hosts: &[HostIndex]) -> String {
 fn row(answers: &Answers, name: &str, survived: Option<u32>, (moves, moved): (u64, i64)) -> Row {
     let loss = Loss::of(&answers.cluster);
     let survives = match survived {
-        None => "not all VMs have room".to_owned(),
+        None => why_nothing(&answers.cluster).to_owned(),
         Some(0) => format!("not every single {}", loss.noun(1)),
         Some(more) => format!("any {}", loss.failures(more)),
     };

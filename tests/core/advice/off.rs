@@ -4,6 +4,7 @@ use headroom::advice::off::off;
 use headroom::model::{Plan, PlatformId, StorageKind, Witness, WitnessPlace};
 use headroom::report::advice::advice;
 use headroom::settings::Effort;
+use headroom::units::Memory;
 use headroom::validate::check;
 
 use crate::support::plain::plain;
@@ -157,4 +158,32 @@ fn nothing_is_promised_about_disks_that_nobody_has_told_of() {
             "{text}"
         );
     }
+}
+
+/// Of four votes three must be left. Without the large host and the share beside it two are.
+#[test]
+fn a_site_whose_witness_is_needed_is_not_switched_off() {
+    let mut plan = sites(PlatformId::HyperV2022, &[1, 2]);
+    plan.hosts[0].memory = Memory::from_gib(256);
+    plan.policy.tolerate = Some(0);
+    plan.policy.quorum = Some(headroom::model::QuorumRule::Majority);
+    plan.policy.witness = Some(Witness::FileShare);
+    for (place, is_off) in [(Some(WitnessPlace::Elsewhere), true), (in_site(0), false)] {
+        plan.policy.witness_place = place;
+        let found = off(&plan, Effort::THOROUGH).unwrap();
+        assert_eq!(found.hosts.contains(&"h0".to_owned()), is_off);
+        assert!(
+            found
+                .then
+                .is_none_or(|(_, then)| then.tolerated().is_some())
+        );
+    }
+}
+
+#[test]
+fn a_reason_keeps_the_name_that_it_begins_with() {
+    let mut plan = plain(&[64; 3], &[(8, 0)]);
+    plan.vms[0].possible_owners = vec!["h0".to_owned()];
+    let text = advice(&plan, "off", Effort::THOROUGH).unwrap().headline;
+    assert!(text.contains(". v0 may run on no host"), "{text}");
 }

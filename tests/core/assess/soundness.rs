@@ -4,7 +4,7 @@ use headroom::advice::moves::{Advice, Proof, fewest_moves};
 use headroom::assess::{Answers, Basis, assess};
 use headroom::base::problem::Code;
 use headroom::cluster::{HostIndex, UnitIndex, VmIndex};
-use headroom::model::{DynamicMemoryCount, HostState, Plan, VmMemory};
+use headroom::model::{DynamicMemoryCount, HostState, Plan, PlatformId, VmMemory};
 use headroom::placement::Answer;
 use headroom::report;
 use headroom::settings::Effort;
@@ -335,4 +335,19 @@ fn what_survives_no_loss_may_have_its_place_all_the_same() {
     );
     assert_eq!(known.levels[0].verdict, Verdict::Survives);
     assert_eq!(known.levels[1].verdict, Verdict::Fails);
+}
+
+/// Ganeti starts nothing that leaves a host without a free MiB. These VMs have grown into it, and none restarts: no
+/// placement could be made for them, and theirs of today survives.
+#[test]
+fn what_runs_where_it_could_not_start_is_not_refuted_with_all_other_placements() {
+    let mut plan = plain(&[12; 3], &[(12, 0), (12, 1), (12, 2)]);
+    plan.platform = PlatformId::Ganeti;
+    for vm in &mut plan.vms {
+        vm.highly_available = false;
+    }
+    let known = answers(&plan);
+    assert!(matches!(known.planned, Answer::Impossible(_)));
+    assert_eq!(known.refuted(), None);
+    assert_eq!(known.verdict_on(1), Verdict::Survives);
 }

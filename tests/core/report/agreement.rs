@@ -318,3 +318,21 @@ fn a_witness_beside_three_places_is_not_in_a_third() {
     let text = all_of(&sites(PlatformId::Proxmox, &[2, 2, 2]), "next");
     check(&text, &["Add a quorum device in a place of its own."]);
 }
+
+/// Two of three hosts are off. The third has room for all, but no majority.
+#[test]
+fn no_table_blames_room_where_votes_are_missing() {
+    let mut plan = plain(&[64; 3], &[(4, 0), (4, 0)]);
+    plan.platform = PlatformId::Proxmox;
+    plan.policy.tolerate = Some(0);
+    plan.policy.target = Some(headroom::units::Percent::from_hundredths(8_000));
+    for host in &mut plan.hosts[1..] {
+        host.state = HostState::Offline;
+    }
+    let known = answers(&plan);
+    let besides = verdict(&known, &known.levels).besides.concat();
+    for text in [besides, all_of(&plan, "moves"), all_of(&plan, "balance")] {
+        check(&text, &["the cluster has no majority"]);
+        assert!(!text.contains("not all VMs have room"), "{text}");
+    }
+}

@@ -4,14 +4,14 @@
 use headroom::cluster::HostIndex;
 use headroom::migration::StaysDown;
 use headroom::migration::schedule::patch_night;
-use headroom::model::{Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
+use headroom::model::{HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
 use headroom::outage::storm::NeverStarts;
 use headroom::outage::timelines;
-use headroom::report::restarts;
+use headroom::report::{quorum, restarts};
 use headroom::settings::Effort;
 use headroom::survival::Footing;
 
-use super::quorum::roomy;
+use super::quorum::{in_site, roomy, sites};
 use crate::support::plain::answers;
 
 /// Four hosts that all vote for ever, and a share: five votes, of which three must be left.
@@ -87,4 +87,26 @@ fn the_other_host_restarts_nothing_without_the_votes() {
     let stops = "is down: the cluster stops";
     let expected = [("v0", "restarts"), ("v0", stops), ("v1", stops)];
     assert_eq!(told, expected);
+}
+
+/// One host beside the share and two elsewhere: of four votes three must be left.
+#[test]
+fn a_site_takes_its_witness_along_and_its_last_host_does_not() {
+    let mut plan = sites(PlatformId::HyperV2022, &[1, 2]);
+    plan.policy.quorum = Some(QuorumRule::Majority);
+    plan.policy.witness = Some(Witness::FileShare);
+    plan.policy.witness_place = in_site(0);
+    let known = answers(&plan);
+    let (effort, site) = (Effort::INTERACTIVE, &known.cluster.failure_units[0]);
+    assert!(!known.fail(&[HostIndex(0)], effort).stops());
+    assert!(known.lose_in(&known.placement, site, effort).stops());
+    let lost = "The witness counts as lost: where it stands, every host is off.";
+    assert!(!quorum::sentence(&known).contains(lost));
+    // A building in which a host is only drained has power; of one in which all are off nobody knows.
+    for (state, is_there) in [(HostState::Maintenance, true), (HostState::Offline, false)] {
+        plan.hosts[0].state = state;
+        let known = answers(&plan);
+        assert_eq!(known.ground.stands_without(&[]), is_there);
+        assert_eq!(quorum::sentence(&known).contains(lost), !is_there);
+    }
 }

@@ -155,6 +155,16 @@ fn each_kind_of_wrong_text_has_its_own_sentence() {
             "\"vcpus\": 2, \"possibleOwners\": [\"node1\", 5]",
             "read: “vms[].possibleOwners” (Only on hosts): invalid type",
         ),
+        (
+            "\"hosts\": [",
+            "\"operations\": {\"patchMinutes\": -5 }, \"hosts\": [",
+            "read: “operations.patchMinutes” (",
+        ),
+        (
+            "\"hosts\": [",
+            "\"storage\": {\"protection\": 0}, \"hosts\": [",
+            "“storage.protection” (Data are kept as): expected a word in quotes at line",
+        ),
     ] {
         check(&valid.replace(from, to), "E3001", cause);
     }
