@@ -113,9 +113,14 @@ fn places_of_hosts(plan: &Plan) -> Vec<Standing> {
 }
 
 /// The plan with further hosts like those of a group, a number of them in each fault domain or
-/// site, whichever fails as one.
-pub fn with_hosts_in(plan: &Plan, like: &HostGroup, domains: &[(String, u32)]) -> Plan {
-    let is_site = plan.policy.failure_unit == Some(FailureUnit::Site);
+/// site, whichever the unit is.
+pub fn with_hosts_in(
+    plan: &Plan,
+    like: &HostGroup,
+    unit: FailureUnit,
+    domains: &[(String, u32)],
+) -> Plan {
+    let is_site = unit == FailureUnit::Site;
     let mut plan = plan.clone();
     for (domain, count) in domains.iter().filter(|(_, count)| *count > 0) {
         let mut groups = plan.hosts.iter();

@@ -36,6 +36,8 @@ pub(super) const MOST_NEW: usize = 2;
 /// The fault domains that hosts can be bought for.
 #[derive(Debug, Clone)]
 pub(super) struct Domains {
+    /// What fails as one.
+    unit: FailureUnit,
     /// The names, in the order of the plan; none: each host fails by itself.
     names: Vec<String>,
     /// For each name the position of the first domain that is like it.
@@ -89,6 +91,7 @@ impl Domains {
         let alike = (0..names.len()).map(first_like).collect();
         let shares = |vm: &VmGroup| vm.affinity.is_some() && vm.affinity_by != FailureUnit::Host;
         Domains {
+            unit,
             names,
             alike,
             is_shared: plan.vms.iter().any(shares),
@@ -140,7 +143,7 @@ impl Domains {
         let mut is_open = !are_all;
         let mut refuted = None;
         for domains in ways {
-            let with = with_hosts_in(plan, like, &domains);
+            let with = with_hosts_in(plan, like, self.unit, &domains);
             let mut tried = match Tried::without_ground(&with, failures, effort) {
                 Some(tried) => tried,
                 None => Tried::of(&with, failures, effort)?,
@@ -169,7 +172,11 @@ impl Domains {
     ) -> Option<(Side, Tried)> {
         let everywhere = self.names.iter().map(|name| (name.clone(), count));
         let everywhere: Vec<(String, u32)> = everywhere.collect();
-        let tried = Tried::of(&with_hosts_in(plan, like, &everywhere), failures, effort)?;
+        let tried = Tried::of(
+            &with_hosts_in(plan, like, self.unit, &everywhere),
+            failures,
+            effort,
+        )?;
         match tried.answer {
             Answer::Impossible(_) if !self.is_shared => Some((Side::Below, tried)),
             _ => Some((Side::Open, tried)),
@@ -230,10 +237,9 @@ impl Domains {
     /// The most hosts with which all domains have equally many in the end; if there are too few for
     /// that, all of them where fewest are.
     fn equal(&self, plan: &Plan, count: u32) -> Vec<u32> {
-        let unit = PolicyInForce::of(plan).failure_unit.value;
         let hosts = |name: &String| {
             let groups = plan.hosts.iter().filter(|group| is_in_service(group));
-            let of_domain = groups.filter(|group| group.fails_with(unit) == Some(name));
+            let of_domain = groups.filter(|group| group.fails_with(self.unit) == Some(name));
             of_domain.map(|group| group.count).sum()
         };
         let now: Vec<u32> = self.names.iter().map(hosts).collect();
@@ -247,10 +253,9 @@ impl Domains {
     /// The division in which each host goes to the domain that has least memory then.
     fn level(&self, plan: &Plan, like: &HostGroup, count: u32) -> Vec<u32> {
         let mut way = vec![0; self.names.len()];
-        let unit = PolicyInForce::of(plan).failure_unit.value;
         let memory = |name: &String| {
             let groups = plan.hosts.iter().filter(|group| is_in_service(group));
-            let of_domain = groups.filter(|group| group.fails_with(unit) == Some(name));
+            let of_domain = groups.filter(|group| group.fails_with(self.unit) == Some(name));
             let memory = of_domain.map(|group| group.memory.times(group.count.into()).kib());
             memory.fold(0, u64::saturating_add)
         };

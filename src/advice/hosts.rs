@@ -130,7 +130,6 @@ pub fn purchases(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases
     if let Some(largest) = purchases.classes.first() {
         let like = &largest.like;
         purchases.smallest = smallest_host(plan, failures, like, &domains, effort);
-        purchases.in_new_places = purchases.fewer_in_new_places(plan, &domains, effort);
     }
     Some(purchases)
 }
@@ -160,6 +159,7 @@ fn for_domains(plan: &Plan, failures: u32, effort: Effort) -> Option<(Purchases,
     let all = classes(plan);
     purchases.other_classes = all.len().saturating_sub(MOST_CLASSES);
     let domains = purchases.look_at(&all, plan, plan, effort);
+    purchases.in_new_places = purchases.fewer_in_new_places(plan, &domains, effort);
     Some((purchases, domains))
 }
 

@@ -188,37 +188,32 @@ fn by_size(tight: &Tight) -> Option<Reason> {
 /// What a unit lacks on the legal host where it lacks least, relative to its need.
 pub fn nearest_shortage(rooms: &Rooms, claim: &Claim) -> Option<Shortage> {
     let demand = &claim.demand;
-    let mut nearest: Option<(f64, Shortage)> = None;
-    for host in rooms
-        .open_hosts()
-        .filter(|host| rooms.is_legal(claim, *host))
-    {
-        let free = rooms.free(host);
-        let worst = Dimension::ALL
-            .into_iter()
-            .map(|dimension| {
-                let missing = demand[dimension] - free[dimension];
-                (
-                    missing as f64 / demand[dimension].max(1) as f64,
-                    dimension,
-                    missing,
-                )
-            })
-            .max_by(|a, b| a.0.total_cmp(&b.0).then(b.1.cmp(&a.1)));
-        if let Some((lack, dimension, missing)) = worst
-            && nearest.is_none_or(|(least, _)| lack < least)
-        {
-            nearest = Some((
-                lack,
-                Shortage {
+    let mut nearest = None;
+    let mut least = f64::INFINITY;
+    'hosts: for host in rooms.open_hosts() {
+        if !rooms.is_legal(claim, host) {
+            continue;
+        }
+        let (mut worst, mut most) = (None, f64::NEG_INFINITY);
+        for dimension in Dimension::ALL {
+            let missing = demand[dimension] - rooms.free(host)[dimension];
+            let lack = missing as f64 / demand[dimension].max(1) as f64;
+            // Asked of each loss that a search for moves tries: most hosts are out at once.
+            if lack >= least {
+                continue 'hosts;
+            }
+            if lack > most {
+                most = lack;
+                worst = Some(Shortage {
                     dimension,
                     missing,
                     host,
-                },
-            ));
+                });
+            }
         }
+        (nearest, least) = (worst, most);
     }
-    nearest.map(|(_, shortage)| shortage)
+    nearest
 }
 
 fn exclusion(rooms: &Rooms, lots: &[Lot], need: Need) -> Option<Reason> {

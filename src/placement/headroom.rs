@@ -105,21 +105,27 @@ fn by_room(cluster: &Cluster, failures: u32, planned: &Answer, effort: Effort) -
             is_by_disks: false,
         };
     }
-    let most = planner.most(&with(at_most), cluster.probe);
-    let at_least = match &most {
-        Some(most) => at_most.saturating_sub(most.missing),
-        None => largest_found(at_most, effort.tries, fits),
-    };
     let mut enclosed = Headroom {
-        at_least: at_least.min(at_most),
+        at_least: 0,
         at_most,
         limit,
         base_fits: true,
         is_by_disks: false,
     };
+    if effort.tries == 0 {
+        close_small(&mut enclosed, at_most.min(1), &planner, &with);
+        return enclosed;
+    }
+    let most = planner.most(&with(at_most), cluster.probe);
+    let at_least = match &most {
+        Some(most) => at_most.saturating_sub(most.missing),
+        None => largest_found(at_most, effort.tries, fits),
+    };
+    enclosed.at_least = at_least.min(at_most);
     let known = most.as_ref().map_or(&[][..], Most::puts);
     narrow(&mut enclosed, &planner, cluster.probe, &with, known);
-    close_small(&mut enclosed, &planner, &with);
+    let at_most = enclosed.at_most;
+    close_small(&mut enclosed, at_most, &planner, &with);
     enclosed
 }
 
@@ -166,11 +172,16 @@ fn narrow(
 }
 
 /// Narrows the enclosure by what trying every placement decides, from both ends and the
-/// middle.
-fn close_small(enclosed: &mut Headroom, planner: &Planner, with: &dyn Fn(u32) -> Vec<Lot>) {
+/// middle. No number above `high` is asked about.
+fn close_small(
+    enclosed: &mut Headroom,
+    mut high: u32,
+    planner: &Planner,
+    with: &dyn Fn(u32) -> Vec<Lot>,
+) {
     const TRIES: u32 = 12;
     // Numbers in between that were left open.
-    let (mut low, mut high) = (enclosed.at_least + 1, enclosed.at_most);
+    let mut low = enclosed.at_least + 1;
     for _ in 0..TRIES {
         if low > high {
             return;

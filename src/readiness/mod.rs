@@ -166,11 +166,17 @@ impl Level {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn readiness(plan: &Plan, answers: &Answers) -> Vec<Finding> {
+    findings(plan, answers, Severity::Advice)
+}
+
+/// The same of the checks that are at least so severe.
+pub(crate) fn findings(plan: &Plan, answers: &Answers, least: Severity) -> Vec<Finding> {
     let all = Level::ALL.into_iter().flat_map(|level| {
         let checks = level.checks().iter();
         checks.map(move |check| (level, *check))
     });
-    let findings = all.filter_map(|(level, check)| {
+    let asked = all.filter(|(_, check)| check.severity <= least);
+    let findings = asked.filter_map(|(level, check)| {
         let seen = match check.look {
             Some(look) => Some(look(plan, answers)?),
             None => None,

@@ -12,7 +12,7 @@ pub struct Effort {
     pub samples: bool,
     /// Steps of the exhaustive search for each failure set.
     pub steps: u64,
-    /// Attempts to arrange more VMs when headroom is enclosed.
+    /// Attempts to arrange more VMs when headroom is enclosed; with none it is only asked whether not one fits.
     pub tries: u32,
     /// Exchanges looked at when room is collected for one VM more.
     pub exchanges: u64,
@@ -90,6 +90,7 @@ impl Effort {
             sets: self.sets.min(most),
             samples: self.samples && beyond_pairs,
             steps: self.steps,
+            tries: 0,
             ..self.at_most(Effort::INTERACTIVE)
         }
     }

@@ -353,6 +353,10 @@ impl<'a> Best<'_, 'a> {
             if self.is_least() {
                 return;
             }
+            // Tastes differ only in how they mend what is broken before anything fails.
+            if self.start.is_legal() {
+                break;
+            }
         }
         let mut to_empty = match self.proof {
             Proof::Room { unit, .. } => bounds::cheapest_rooms(self.start, unit, goal.failures),

@@ -16,8 +16,8 @@ pub enum Mend {
     LinkSpeed(BitRate),
     /// The services at these positions share a disk of another kind.
     SharedDisk(SharedDisk, Vec<usize>),
-    /// A rule keeps the VMs of the service at this position apart.
-    KeepApart(usize),
+    /// For each of the services at these positions a rule keeps its VMs apart.
+    KeepApart(Vec<usize>),
     /// No more hosts are patched at once than is proved to be safe.
     PatchSafely,
 }
@@ -50,8 +50,8 @@ impl Mend {
         }
     }
 
-    /// Rules for services whose VMs stand in for each other, where none keeps them apart.
-    pub(super) fn rules(plan: &Plan) -> Vec<Mend> {
+    /// The services whose VMs stand in for each other, where no rule keeps them apart and one could.
+    pub(super) fn loose_services(plan: &Plan) -> Vec<usize> {
         let serving = plan.hosts.iter();
         let serving = serving.filter(|group| group.state == HostState::InService);
         let hosts: u64 = serving.map(|group| u64::from(group.count)).sum();
@@ -68,7 +68,7 @@ impl Mend {
             let have_hosts = members.sum::<usize>() as u64 <= hosts;
             has_stand_ins(service) && can_have_rule && have_hosts && !has_rule(plan, service)
         });
-        loose.map(|(at, _)| Mend::KeepApart(at)).collect()
+        loose.map(|(at, _)| at).collect()
     }
 
     /// Changes the plan.
@@ -83,13 +83,12 @@ impl Mend {
                     }
                 }
             }
-            Mend::KeepApart(at) => {
-                let Some(service) = plan.services.get(*at) else {
-                    return;
-                };
-                let groups = plan.vms.iter_mut();
-                for group in groups.filter(|group| !service.members(group).is_empty()) {
-                    group.anti_affinity = Some(service.name.clone());
+            Mend::KeepApart(services) => {
+                for service in services.iter().filter_map(|at| plan.services.get(*at)) {
+                    let groups = plan.vms.iter_mut();
+                    for group in groups.filter(|group| !service.members(group).is_empty()) {
+                        group.anti_affinity = Some(service.name.clone());
+                    }
                 }
             }
             Mend::PatchSafely => plan.operations.hosts_at_once = None,

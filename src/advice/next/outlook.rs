@@ -4,10 +4,9 @@ use crate::assess::{Answers, assess};
 use crate::base::problem::Problem;
 use crate::migration::schedule::patch_night;
 use crate::model::Plan;
-use crate::readiness::{Severity, State, readiness};
+use crate::readiness::{Severity, State, findings};
 use crate::settings::Effort;
 use crate::survival::Verdict;
-use crate::validate::check;
 
 /// How a plan stands.
 #[derive(Debug, Clone)]
@@ -47,12 +46,14 @@ impl Outlook {
     /// How a plan stands, as far as the failures to tolerate and one more go; nothing if it has
     /// errors.
     pub(super) fn of(plan: &Plan, effort: Effort) -> Option<Outlook> {
-        let answers = assess(plan, effort.to_decide(plan)).answers?;
-        Some(Outlook::with(plan, answers))
+        let assessment = assess(plan, effort.to_decide(plan));
+        let mut limits = assessment.problems;
+        limits.retain(|problem| LIMITS.contains(&problem.code.0));
+        Some(Outlook::with(plan, assessment.answers?, limits))
     }
 
-    /// How a plan stands of which the answers are known.
-    pub(super) fn with(plan: &Plan, answers: Answers) -> Outlook {
+    /// How a plan stands of which the answers, and the limits that it exceeds, are known.
+    pub(super) fn with(plan: &Plan, answers: Answers, limits: Vec<Problem>) -> Outlook {
         let cluster = &answers.cluster;
         let data = answers.ground.data.as_ref();
         // VMs that run together though they are to be kept apart are a check of the stack.
@@ -69,11 +70,7 @@ impl Outlook {
                 .flatten()
                 .chain(dangers(plan, &answers))
                 .collect(),
-            limits: {
-                let mut problems = check(plan).problems;
-                problems.retain(|problem| LIMITS.contains(&problem.code.0));
-                problems
-            },
+            limits,
             answers,
         }
     }
@@ -88,6 +85,12 @@ impl Outlook {
     pub(super) fn reached(&self, failures: u32) -> u32 {
         let tolerated = self.answers.tolerated();
         tolerated.map_or(0, |most| most.min(failures).saturating_add(1))
+    }
+
+    /// Whether the check of the stack with this code does not hold.
+    pub(super) fn fails(&self, check: &str) -> bool {
+        let mut lacks = self.lacks.iter();
+        lacks.any(|lack| matches!(lack, Lack::Danger { code, .. } if *code == check))
     }
 
     /// Whether the failures to tolerate are survived, and nothing else is lacking.
@@ -137,12 +140,8 @@ fn patches_too_many(plan: &Plan, answers: &Answers) -> bool {
 /// tolerate are survived is a check as well, but said by the answers themselves.
 fn dangers(plan: &Plan, answers: &Answers) -> Vec<Lack> {
     const SURVIVES: &str = "N2";
-    let findings = readiness(plan, answers).into_iter();
-    let missing = findings.filter(|finding| {
-        finding.state == State::Missing
-            && finding.check.severity == Severity::Error
-            && finding.check.code != SURVIVES
-    });
+    let errors = findings(plan, answers, Severity::Error).into_iter();
+    let missing = errors.filter(|one| one.state == State::Missing && one.check.code != SURVIVES);
     let danger = missing.map(|finding| Lack::Danger {
         code: finding.check.code,
         title: finding.check.title,

@@ -6,14 +6,15 @@ use super::super::change::{places, tolerating};
 use super::super::growth::{grown, growth};
 use super::super::hosts::of_classes;
 use super::super::moves::{Advice, fewest_moves, moves_towards};
+use super::buy::{bought, offers};
 use super::disks::{for_data, for_room};
-use super::{Action, Bought, Lack, Mend, Moved, Outlook, Step};
-use crate::assess::{Answers, times_away};
-use crate::model::{FailureUnit, HostState, Plan, Witness};
-use crate::outage::service::parted;
+use super::votes::{beside_more_hosts, for_sites, for_tie, for_votes, is_tied};
+use super::{Action, Lack, Mend, Moved, Outlook, Step};
+use crate::assess::{Answers, Basis, times_away};
+use crate::model::{FailureUnit, HostState, Plan};
+use crate::outage::service::{has_rule, parted};
 use crate::placement::{self, Answer};
 use crate::settings::Effort;
-use crate::survival::quorum::{Quorum, Remedy};
 use crate::survival::{Footing, Verdict};
 use crate::units::Memory;
 use crate::validate;
@@ -22,6 +23,10 @@ use crate::validate;
 const FAR: u32 = 24;
 /// So many VMs get all steps that the fewest moves may take; for more each is dearer.
 const MANY: u64 = 1_000;
+/// The check that VMs which stand in for each other do not run together.
+const APART: &str = "S1";
+/// The check that any site may be lost.
+const ANY_SITE: &str = "L2";
 
 /// Everything that makes a plan stand better, each with the plan in which it is done. `tell` hears what was found
 /// whenever there is more.
@@ -49,7 +54,9 @@ pub(super) fn actions(
         search.together();
     }
     search.mends();
+    search.stand_ins();
     search.dangers();
+    search.sites();
     if is_more && !now.is_settled() {
         search.purchase(Vec::new(), asked);
     }
@@ -130,24 +137,30 @@ impl Search<'_> {
         for step in votes.into_iter().chain(hosts).chain(data) {
             self.offer(vec![step]);
         }
-        self.offer(for_room(self.plan, None));
+        if self.now.lacks.contains(&Lack::DiskSpace) {
+            self.offer(for_room(self.plan, None));
+        }
     }
 
     /// Moves, such that VMs that are to be kept apart are, if there are such moves.
     fn moves(&mut self) {
+        let cluster = &self.now.answers.cluster;
+        let is_soft = !cluster.exclusion_is_hard && !cluster.exclusion_groups.is_empty();
         let mut apart = self.plan.clone();
         apart.policy.anti_affinity_is_hard = Some(true);
-        let asked = self.now.answers.cluster.failures;
+        let asked = cluster.failures;
         let first = |ways: &[(&Plan, u32)]| {
             let mut ways = ways.iter();
             ways.find_map(|(plan, failures)| moves(plan, *failures, self.effort))
         };
-        let has_met = self.now.answers.cluster.has_met();
-        let parting = has_met.then(|| first(&[(&apart, asked), (&apart, 0)]));
+        let parting = cluster
+            .has_met()
+            .then(|| first(&[(&apart, asked), (&apart, 0)]));
         let saving = if self.now.survives(self.failures) {
             None
         } else {
-            first(&[(&apart, self.failures), (self.plan, self.failures)])
+            let ways = [(&apart, self.failures), (self.plan, self.failures)];
+            first(&ways[..1 + usize::from(is_soft)])
         };
         let mending = if self.now.lacks.contains(&Lack::Rules) {
             first(&[(self.plan, asked), (self.plan, 0)])
@@ -165,15 +178,22 @@ impl Search<'_> {
     fn together(&mut self) {
         let answers = &self.now.answers;
         let mut steps = for_ground(self.plan, answers, self.failures);
-        for with_hosts in [false, true] {
-            if with_hosts {
-                steps.extend(returning(self.plan));
-            }
-            let moves = moves(&self.with(&steps), self.failures, self.effort);
-            let all: Vec<Step> = steps.iter().cloned().chain(moves).collect();
-            if all.len() > 1 && !self.is_reached() {
-                self.offer(all);
-            }
+        self.offer_with_moves(&steps);
+        if let Some(hosts) = returning(self.plan) {
+            steps.push(hosts);
+            self.offer_with_moves(&steps);
+        }
+    }
+
+    /// Offers steps with the moves that they need, where these are several and nothing else was enough.
+    fn offer_with_moves(&mut self, steps: &[Step]) {
+        if steps.is_empty() || self.is_reached() {
+            return;
+        }
+        let moves = moves(&self.with(steps), self.failures, self.effort);
+        let all: Vec<Step> = steps.iter().cloned().chain(moves).collect();
+        if all.len() > 1 {
+            self.offer(all);
         }
     }
 
@@ -193,7 +213,7 @@ impl Search<'_> {
         }
     }
 
-    /// Fields of the plan that say what is missing, and rules for what only happens to be so.
+    /// Fields of the plan that say what is missing.
     fn mends(&mut self) {
         let lacks = self.now.lacks.iter();
         let mends = lacks.filter_map(|lack| Mend::of(self.plan, lack));
@@ -210,20 +230,75 @@ impl Search<'_> {
                 self.keep_if_better(action);
             }
         }
-        for rule in Mend::rules(self.plan) {
-            let steps = vec![Step::Mend(rule)];
-            let plan = self.with(&steps);
-            let then = Outlook::of(&plan, self.effort);
-            let is_as_good = |then: &Outlook| {
-                then.reached(self.failures) >= self.now.reached(self.failures)
-                    && then.lacks.iter().all(|lack| self.now.lacks.contains(lack))
-            };
-            // Where too many run together now, a rule alone parts nobody.
-            let parts = |then: &Outlook| !then.lacks.iter().any(is_crowded);
-            if let Some(then) = then.filter(|then| is_as_good(then) && parts(then)) {
-                self.keep(Action { steps, plan, then });
+    }
+
+    /// Rules for VMs that only happen to be apart: for all services in one line, or else for each by itself.
+    fn stand_ins(&mut self) {
+        // Where too many run together now, a rule alone parts nobody.
+        if self.now.answers.basis == Basis::Given && self.now.fails(APART) {
+            return;
+        }
+        let loose = Mend::loose_services(self.plan);
+        if loose.len() < 2 || !self.keep_apart(&loose) {
+            for service in loose {
+                self.keep_apart(&[service]);
             }
         }
+    }
+
+    /// Keeps rules for these services if nothing stands worse with them; whether it is so.
+    fn keep_apart(&mut self, services: &[usize]) -> bool {
+        let steps = vec![Step::Mend(Mend::KeepApart(services.to_vec()))];
+        let plan = self.with(&steps);
+        // A VM has one rule, even if it serves in several services.
+        if !services
+            .iter()
+            .all(|at| has_rule(&plan, &plan.services[*at]))
+        {
+            return false;
+        }
+        let is_as_good = |then: &Outlook| {
+            then.reached(self.failures) >= self.now.reached(self.failures)
+                && then.lacks.iter().all(|lack| self.now.lacks.contains(lack))
+                && !then.fails(APART)
+        };
+        let Some(then) = Outlook::of(&plan, self.effort).filter(is_as_good) else {
+            return false;
+        };
+        self.keep(Action { steps, plan, then });
+        true
+    }
+
+    /// Votes, copies, hosts and moves after which any site may be lost, where only a check of the stack asks for that.
+    fn sites(&mut self) {
+        let (now, effort) = (&self.now.answers, self.effort);
+        let is_mended = self.found.iter().any(|one| !one.then.fails(ANY_SITE));
+        let is_asked = now.cluster.failure_unit == FailureUnit::Site;
+        // Whatever is tried restarts a whole site: of thousands of VMs that takes seconds.
+        let is_large = now.cluster.units.len() as u64 > MANY;
+        if !self.now.fails(ANY_SITE) || is_mended || is_asked || is_large {
+            return;
+        }
+        let Some(answers) = now.where_sites_fail(self.plan, Effort::INTERACTIVE) else {
+            return;
+        };
+        let mut plan = self.plan.clone();
+        plan.policy.failure_unit = Some(FailureUnit::Site);
+        let mut steps = for_ground_of_more_hosts(&plan, &answers, 1, None);
+        steps.iter().for_each(|step| step.apply(&mut plan));
+        let Some(purchases) = of_classes(&plan, 1, effort) else {
+            return;
+        };
+        if let Some(bought) = offers(&purchases).into_iter().next().map(Step::Buy) {
+            bought.apply(&mut plan);
+            steps.push(bought);
+        } else if !purchases.holds_now() {
+            return;
+        }
+        if now.basis == Basis::Given {
+            steps.extend(moves(&plan, 1, effort));
+        }
+        self.offer(steps);
     }
 
     /// What an administrator has said to be missing.
@@ -235,7 +310,7 @@ impl Search<'_> {
                 let steps = vec![Step::Settle { code, remedy }];
                 let plan = self.with(&steps);
                 // No answer asks what is known about the stack.
-                let then = Outlook::with(&plan, self.now.answers.clone());
+                let then = Outlook::with(&plan, self.now.answers.clone(), self.now.limits.clone());
                 if !then.lacks.contains(lack) {
                     self.keep(Action { steps, plan, then });
                 }
@@ -251,11 +326,7 @@ impl Search<'_> {
         let returning: Vec<Step> = returning(self.plan).into_iter().collect();
         let is_of_sites = answers.cluster.failure_unit == FailureUnit::Site;
         let votes = is_of_sites.then(|| for_sites(self.now)).flatten();
-        let lacks_votes = answers.ground.after(self.failures).votes != Footing::Kept;
-        let votes =
-            votes.or_else(|| beside_more_hosts(&answers.ground.quorum).filter(|_| lacks_votes));
-        let data = for_data(self.plan, answers, self.failures);
-        let ground: Vec<Step> = votes.into_iter().chain(data).collect();
+        let ground = for_ground_of_more_hosts(self.plan, answers, self.failures, votes);
         let both = match (returning.is_empty(), ground.is_empty()) {
             (false, false) => [&returning[..], &ground[..]].concat(),
             _ => Vec::new(),
@@ -289,7 +360,7 @@ impl Search<'_> {
             Vec::new()
         };
         if steps.is_empty() {
-            let Some(bought) = bought(&grown, asked, self.effort) else {
+            let Some(bought) = bought(&grown, asked, self.effort).into_iter().next() else {
                 return;
             };
             steps.push(Step::BuyLater { month, bought });
@@ -301,19 +372,23 @@ impl Search<'_> {
         }
     }
 
-    /// The hosts to buy after these steps, with what they need to help: a vote that breaks a tie, and moves.
-    fn purchase(&mut self, mut steps: Vec<Step>, failures: u32) {
-        let alone = bought(&self.with(&steps), failures, self.effort);
-        let further = match alone {
-            Some(bought) => Some(vec![Step::Buy(bought)]),
-            None if steps.is_empty() => self.kept_on_more_hosts(failures),
+    /// The hosts to buy after these steps: a line for each way that is told under that title.
+    fn purchase(&mut self, first: Vec<Step>, failures: u32) {
+        let ways = bought(&self.with(&first), failures, self.effort);
+        if !ways.is_empty() {
+            for bought in ways {
+                self.buy([&first[..], &[Step::Buy(bought)]].concat(), failures);
+            }
+        } else if !first.is_empty() {
             // There may be hosts enough after these steps.
-            None => return self.offer(steps),
-        };
-        let Some(further) = further else {
-            return;
-        };
-        steps.extend(further);
+            self.offer(first);
+        } else if let Some(steps) = self.kept_on_more_hosts(failures) {
+            self.buy(steps, failures);
+        }
+    }
+
+    /// Offers a purchase with what it needs to help: a vote that breaks a tie, and moves.
+    fn buy(&mut self, steps: Vec<Step>, failures: u32) {
         let Some(alone) = self.tried(steps) else {
             return;
         };
@@ -340,20 +415,9 @@ impl Search<'_> {
         let pool = data.weakest(failures).filter(|pool| !pool.is_outside())?;
         let kept = Step::Protect(pool.protection_on_more_hosts(failures)?);
         let plan = self.with(std::slice::from_ref(&kept));
-        let bought = bought(&plan, failures, self.effort)?;
+        let bought = bought(&plan, failures, self.effort).into_iter().next()?;
         Some(vec![Step::Buy(bought), kept])
     }
-}
-
-/// Whether VMs run together that stand in for each other.
-fn is_crowded(lack: &Lack) -> bool {
-    matches!(lack, Lack::Danger { code: "S1", .. })
-}
-
-/// Whether the votes can be divided into equal halves, since nothing votes beside the hosts.
-fn is_tied(outlook: &Outlook) -> bool {
-    let mut lacks = outlook.lacks.iter();
-    lacks.any(|lack| matches!(lack, Lack::Danger { code: "N3", .. }))
 }
 
 /// What lets votes and data survive these failures, as far as hosts are not needed for it.
@@ -368,55 +432,17 @@ fn for_ground(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
         .collect()
 }
 
-/// What may let either site go on without the other, where a check of the stack asks for that.
-fn for_sites(outlook: &Outlook) -> Option<Step> {
-    let mut lacks = outlook.lacks.iter();
-    let is_asked =
-        lacks.any(|lack| matches!(lack, Lack::Danger { code, .. } if code.starts_with('L')));
-    let quorum = &outlook.answers.ground.quorum;
-    let kind = quorum.advised();
-    if !is_asked {
-        None
-    } else if outlook.answers.cluster.voters.has_witness() {
-        Some(Step::ThirdPlace)
-    } else {
-        (kind != Witness::None).then_some(Step::Witness {
-            kind,
-            is_elsewhere: true,
-        })
-    }
-}
-
-/// What lets the votes survive more.
-fn for_votes(quorum: &Quorum) -> Option<Step> {
-    match quorum.remedy() {
-        Remedy::TellPlace | Remedy::ThirdPlace(_) => Some(Step::ThirdPlace),
-        Remedy::Witness(kind, _) => Some(voting(quorum, kind)),
-        Remedy::BringBack | Remedy::Hosts => None,
-    }
-}
-
-/// What lets the votes survive more beside further hosts, though it may not beside these alone.
-fn beside_more_hosts(quorum: &Quorum) -> Option<Step> {
-    let kind = Some(quorum.advised()).filter(|kind| *kind != Witness::None);
-    for_votes(quorum).or_else(|| match quorum.voting.witness {
-        Witness::None => kind.map(|kind| voting(quorum, kind)),
-        _ => quorum.witness_may_fail().then_some(Step::ThirdPlace),
-    })
-}
-
-/// What breaks a tie between the votes, even if they survive no more with it.
-fn for_tie(outlook: &Outlook) -> Option<Step> {
-    let quorum = &outlook.answers.ground.quorum;
-    let kind = Some(quorum.advised()).filter(|kind| is_tied(outlook) && *kind != Witness::None);
-    for_votes(quorum).or_else(|| kind.map(|kind| voting(quorum, kind)))
-}
-
-fn voting(quorum: &Quorum, kind: Witness) -> Step {
-    Step::Witness {
-        kind,
-        is_elsewhere: quorum.witness_may_fail(),
-    }
+/// The same beside further hosts; `votes`: what is known to help these.
+fn for_ground_of_more_hosts(
+    plan: &Plan,
+    answers: &Answers,
+    failures: u32,
+    votes: Option<Step>,
+) -> Vec<Step> {
+    let lacks_votes = answers.ground.after(failures).votes != Footing::Kept;
+    let votes = votes.or_else(|| beside_more_hosts(&answers.ground.quorum).filter(|_| lacks_votes));
+    let data = for_data(plan, answers, failures);
+    votes.into_iter().chain(data).collect()
 }
 
 /// Hosts that are there, but not in service.
@@ -437,6 +463,9 @@ fn moves(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
         ..effort
     };
     let planned = placement::plan(&cluster, failures, effort);
+    if matches!(planned, Answer::Impossible(_)) && cluster.apart.is_empty() {
+        return None;
+    }
     let times = times_away(plan, &cluster);
     let advice = fewest_moves(&cluster, &planned, &times, effort);
     let (placement, moves) = match (advice, planned) {
@@ -467,25 +496,4 @@ fn moves_apart(plan: &Plan, answers: &Answers) -> Option<Step> {
         moves: moves_towards(&cluster, &placement, &answers.migration),
         cluster,
     })))
-}
-
-/// The hosts to buy so that these failures are survived: what costs least where prices are known,
-/// else the fewest of one class.
-fn bought(plan: &Plan, failures: u32, effort: Effort) -> Option<Vec<Bought>> {
-    let purchases = of_classes(plan, failures, effort)?;
-    if let Some(mix) = purchases.cheapest {
-        let each = mix.hosts.into_iter().map(|(like, count)| Bought {
-            like,
-            count,
-            domains: Vec::new(),
-        });
-        return Some(each.collect());
-    }
-    let (class, at) = purchases.advised()?;
-    let bought = Bought {
-        like: class.like.clone(),
-        count: at.number,
-        domains: at.tried.domains.clone(),
-    };
-    (bought.count > 0).then(|| vec![bought])
 }

@@ -90,7 +90,9 @@ pub struct Bought {
     pub like: HostGroup,
     /// How many.
     pub count: u32,
-    /// How many of them are for each fault domain; empty: each fails by itself.
+    /// What the domains are: fault domains or sites.
+    pub unit: FailureUnit,
+    /// How many of them are for each domain; empty: each fails by itself.
     pub domains: Vec<(String, u32)>,
 }
 
@@ -250,7 +252,7 @@ impl Bought {
     fn added_to(&self, plan: &Plan) -> Plan {
         match self.domains.as_slice() {
             [] => with_hosts(plan, &self.like, self.count),
-            domains => with_hosts_in(plan, &self.like, domains),
+            domains => with_hosts_in(plan, &self.like, self.unit, domains),
         }
     }
 }

@@ -283,9 +283,10 @@ fn mended(plan: &Plan, mend: &Mend) -> String {
                 disk.word().phrase
             )
         }
-        Mend::KeepApart(at) => format!(
-            "Keep the VMs of {} apart by a rule: none does so now.",
-            services(&[*at])
+        Mend::KeepApart(of) => format!(
+            "Keep the VMs of {}{} apart by a rule: none does so now.",
+            if of.len() > 1 { "each of " } else { "" },
+            services(of)
         ),
         Mend::PatchSafely => {
             "Patch no more hosts at once than is proved to be safe: leave their number open."

@@ -172,3 +172,25 @@ fn hosts_are_bought_for_votes_as_well() {
         "{rows}"
     );
 }
+
+/// Nine VMs fill three hosts. Two more in two of three racks are enough, or a single one in a fourth.
+#[test]
+fn what_to_do_next_has_each_purchase_that_is_told() {
+    let mut plan = sites(PlatformId::Vsphere8, &[1, 1, 1]);
+    plan.vms = vec![VmGroup {
+        count: 9,
+        ..VmGroup::new("vm", Memory::from_gib(16), 1)
+    }];
+    let told = purchases(&plan, 1, Effort::THOROUGH).unwrap();
+    let told = [&told.classes[0], told.in_new_places.as_ref().unwrap()];
+    let next = next(&plan, Effort::THOROUGH).unwrap();
+    assert_eq!(next.actions.len(), 2);
+    for ((action, told), hosts) in next.actions.iter().zip(told).zip([2, 1]) {
+        let [Step::Buy(bought)] = action.steps.as_slice() else {
+            panic!("{:?}", action.steps);
+        };
+        let told = &told.hosts.above.as_ref().unwrap().tried.domains;
+        assert_eq!((bought[0].hosts(), &bought[0].domains), (hosts, told));
+        assert!(action.then.survives(1));
+    }
+}

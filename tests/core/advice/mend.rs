@@ -103,7 +103,7 @@ fn guests_that_only_happen_to_be_apart_get_a_rule() {
     let first = &next.actions[0];
     assert!(matches!(
         first.steps.as_slice(),
-        [Step::Mend(Mend::KeepApart(0))]
+        [Step::Mend(Mend::KeepApart(services))] if *services == [0]
     ));
     let rules = first.plan.vms.iter().map(|vm| vm.anti_affinity.as_deref());
     let rules: Vec<Option<&str>> = rules.collect();
@@ -301,4 +301,82 @@ fn limits_of_the_platform_are_something_to_do() {
     ] {
         assert!(text.contains(part), "{text}");
     }
+}
+
+/// Services of two VMs each, by the numbers of these.
+fn pairs(plan: &mut Plan, pairs: &[[usize; 2]]) {
+    let service = |vms: &[usize; 2]| Service {
+        name: format!("s{}", vms[0]),
+        vms: vms.iter().map(|vm| format!("v{vm}")).collect(),
+        takeover: Some(Takeover::LoadBalancer),
+        needed: Some(1),
+        ..Service::default()
+    };
+    plan.services = pairs.iter().map(service).collect();
+}
+
+/// The services that get a rule, a list for each line.
+fn ruled(plan: &Plan) -> Vec<Vec<usize>> {
+    let next = list(plan);
+    let steps = next.actions.iter().flat_map(|action| &action.steps);
+    let rules = steps.filter_map(|step| match step {
+        Step::Mend(Mend::KeepApart(services)) => Some(services.clone()),
+        _ => None,
+    });
+    rules.collect()
+}
+
+#[test]
+fn many_services_get_their_rules_in_one_line() {
+    let mut plan = plain(&[64; 3], &[(4, 0), (4, 1), (4, 2), (4, 0)]);
+    pairs(&mut plan, &[[0, 1], [2, 3]]);
+    assert_eq!(ruled(&plan), [[0, 1]]);
+    let text = report::advice::next(&list(&plan)).headline;
+    let told = "Keep the VMs of each of s0 and s2 apart by a rule";
+    assert!(text.contains(told), "{text}");
+    // A VM of two services can have the rule of either.
+    pairs(&mut plan, &[[0, 1], [1, 2]]);
+    assert_eq!(ruled(&plan), [[0], [1]]);
+    // Two that run together have to move first.
+    pairs(&mut plan, &[[0, 3], [1, 2]]);
+    assert!(ruled(&plan).is_empty());
+}
+
+/// Hosts of 64 GiB by turns in two sites, each failing by itself, and a witness in a third place.
+fn in_two_sites(hosts: usize, vms: &[(u64, usize)]) -> Plan {
+    let mut plan = plain(&vec![64; hosts], vms);
+    for (at, host) in plan.hosts.iter_mut().enumerate() {
+        host.site = Some(["north", "south"][at % 2].to_owned());
+    }
+    plan.policy.witness = Some(Witness::Cloud);
+    plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
+    plan
+}
+
+/// Any host may fail, but 144 GiB take three hosts in the site that is left, and each has two.
+#[test]
+fn hosts_are_bought_for_sites_though_only_a_check_asks_for_their_loss() {
+    let vms: Vec<(u64, usize)> = (0..9).map(|vm| (16, vm % 4)).collect();
+    let next = list(&in_two_sites(4, &vms));
+    assert!(next.now.survives(1) && !next.now.is_settled());
+    assert!(next.actions[0].then.is_settled());
+    let text = report::advice::next(&next).headline;
+    let told = "Buy 2 hosts of 64 GiB and 16 cores: 1 for north and 1 for south.";
+    assert!(text.starts_with(told), "{text}");
+    let hosts = &next.actions[0].plan.hosts;
+    assert!(
+        hosts
+            .iter()
+            .all(|host| host.site.is_some() && host.fault_domain.is_none())
+    );
+}
+
+/// Without the north 40 GiB find no room beside 30 on either host of the south; after a move one is empty.
+#[test]
+fn vms_move_for_sites_though_only_a_check_asks_for_their_loss() {
+    let next = list(&in_two_sites(4, &[(40, 0), (30, 1), (30, 3)]));
+    assert!(next.now.survives(1) && !next.now.is_settled());
+    let first = &next.actions[0];
+    assert!(matches!(first.steps.as_slice(), [Step::Move(_)]));
+    assert!(first.then.is_settled());
 }
