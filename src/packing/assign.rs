@@ -4,6 +4,7 @@
 //! interchangeable. So as many as possible stay where they run now, or go where they are
 //! preferred.
 
+use crate::base::Interner;
 use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
 use crate::packing::Put;
 use std::collections::VecDeque;
@@ -26,20 +27,10 @@ pub(crate) fn assign_units(
     kind: impl Fn(UnitIndex) -> KindIndex,
     home: impl Fn(UnitIndex) -> Option<HostIndex>,
 ) -> Placement {
-    let mut places: Vec<Vec<(HostIndex, u32)>> = vec![Vec::new(); cluster.kinds.len()];
-    for put in puts {
-        places[put.kind].push((put.host, put.count));
-    }
+    let mut places = Places::of(puts);
     let mut placement = Placement(vec![None; cluster.units.len()]);
     let mut take = |unit: UnitIndex, wanted: Option<HostIndex>| {
-        let places = &mut places[kind(unit)];
-        let place = places
-            .iter_mut()
-            .find(|(host, left)| *left > 0 && wanted.is_none_or(|wanted| wanted == *host));
-        if let Some((host, left)) = place {
-            *left -= 1;
-            placement.0[unit] = Some(*host);
-        }
+        placement.0[unit] = places.take(kind(unit), wanted);
         placement.0[unit].is_some()
     };
     rest.retain(|unit| match home(*unit) {
@@ -54,6 +45,41 @@ pub(crate) fn assign_units(
         take(unit, None);
     }
     placement
+}
+
+/// The places of an arrangement that no unit has yet. There may be a put for every unit, so none is looked for.
+struct Places {
+    left: Vec<Put>,
+    /// What may be asked for: a kind on a host, or on any.
+    wishes: Interner<(KindIndex, Option<HostIndex>)>,
+    /// For each of these the positions of its puts, the first one last.
+    puts: Vec<Vec<usize>>,
+}
+
+impl Places {
+    fn of(all: &[Put]) -> Places {
+        let (mut wishes, mut puts) = (Interner::default(), Vec::<Vec<usize>>::new());
+        for (position, put) in all.iter().enumerate().rev() {
+            for host in [Some(put.host), None] {
+                let (wish, _) = wishes.insert_full((put.kind, host));
+                puts.resize_with(wishes.len(), Vec::new);
+                puts[wish].push(position);
+            }
+        }
+        let left = all.to_vec();
+        Places { left, wishes, puts }
+    }
+
+    /// Takes the first place for a unit of this kind, on the wanted host if there is one.
+    fn take(&mut self, kind: KindIndex, wanted: Option<HostIndex>) -> Option<HostIndex> {
+        let puts = &mut self.puts[self.wishes.get_index_of(&(kind, wanted))?];
+        while self.left[*puts.last()?].count == 0 {
+            puts.pop();
+        }
+        let put = &mut self.left[*puts.last()?];
+        put.count -= 1;
+        Some(put.host)
+    }
 }
 
 /// Units sorted by kind, in the order given.
