@@ -9,11 +9,13 @@
 
 mod driver;
 mod inventories;
+mod platforms;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use headroom::format::import::{
-    Content, Each, File, Gathered, Options, detect_and_open, detect_and_open_each, gather, preview,
+    ClusterOpened, Content, Each, File, Gathered, Options, detect_and_open, detect_and_open_each,
+    each_in, gather, preview,
 };
 use headroom::format::{document, link};
 
@@ -35,13 +37,21 @@ const CHOICES: [&str; 4] = [
     "form=1&memory=used&stopped=on&names=new",
 ];
 
-/// What the page does with a file: everything that can be chosen, and the plan of it.
-fn import(bytes: &[u8], random: &mut Random) {
-    let file = File {
-        name: "inventory".to_owned(),
+/// What stands between the files of a sample.
+const BETWEEN: &str = "\x1e";
+
+fn files(bytes: &[u8]) -> Vec<File> {
+    let file = |(number, bytes): (usize, &[u8])| File {
+        name: format!("inventory {number}"),
         content: Content::Bytes(bytes.to_vec()),
     };
-    let Ok(Gathered::Sources(sources)) = gather(vec![file]) else {
+    let parts = bytes.split(|byte| BETWEEN.as_bytes() == [*byte]);
+    parts.enumerate().map(file).collect()
+}
+
+/// What the page does with files: everything that can be chosen, and the plan of them.
+fn import(bytes: &[u8], random: &mut Random) {
+    let Ok(Gathered::Sources(sources)) = gather(files(bytes)) else {
         return;
     };
     let mut form = CHOICES[random.below(CHOICES.len())].as_bytes().to_vec();
@@ -82,6 +92,27 @@ fn whatever_is_read_ends_in_a_plan_or_a_problem() {
         }
         check(name, &right, |random, bytes| import(&bytes, random));
     }
+
+    for (name, samples) in platforms::PLATFORMS {
+        let joined = samples.iter().map(|files| files.join(BETWEEN).into_bytes());
+        let right: Vec<Vec<u8>> = joined.collect();
+        for sample in &right {
+            let has_vm =
+                |one: &ClusterOpened| one.opened.as_ref().is_ok_and(|it| it.plan.vm_count() > 0);
+            let each = each_in(files(sample));
+            assert!(
+                each.is_ok_and(|each| each.clusters.iter().any(has_vm)),
+                "{name}"
+            );
+        }
+        check(name, &right, |random, bytes| import(&bytes, random));
+    }
+
+    let printed = inventories::INVENTORIES
+        .map(|(_, texts)| link::inventory::encode(texts[0].as_bytes()).into_bytes());
+    check("inventories in links", &printed, |_, bytes| {
+        let _ = link::inventory::decode(&String::from_utf8_lossy(&bytes));
+    });
 
     let plans = DOCUMENTS.map(|text| document::decode(text).unwrap());
     let links: Vec<Vec<u8>> = plans

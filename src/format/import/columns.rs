@@ -227,14 +227,14 @@ impl Column {
 pub(super) fn with_titles(columns: &str) -> impl Iterator<Item = (Column, &str)> {
     columns.split(';').filter_map(|column| {
         let (name, titles) = column.split_once(':')?;
-        let name: StrDeserializer<'_, Error> = name.trim().into_deserializer();
-        Some((Column::deserialize(name).ok()?, titles.trim()))
+        let name: StrDeserializer<'_, Error> = name.trim_ascii().into_deserializer();
+        Some((Column::deserialize(name).ok()?, titles.trim_ascii()))
     })
 }
 
 /// The parts of a text such as `memory, host memory`.
 pub(super) fn listed(titles: &str) -> impl Iterator<Item = &str> {
-    titles.split(',').map(str::trim)
+    titles.split([',']).map(str::trim_ascii)
 }
 
 /// A host's name in its own list, and where a VM runs in a list of VMs.

@@ -77,11 +77,17 @@ impl Title {
 
     /// Whether the title says the same as one of these phrases, in any order: `memory, host memory`.
     pub(super) fn says(&self, phrases: &str) -> bool {
-        listed(phrases).any(|phrase| {
-            let mut words = phrase.split(' ');
-            let number = phrase.split(' ').count();
-            number == self.words.len() && words.all(|word| self.words.contains(&word))
-        })
+        // Each title is asked about every phrase of every column, and says hardly any of them.
+        let may_be = self
+            .words
+            .first()
+            .is_some_and(|word| phrases.contains(word));
+        may_be
+            && listed(phrases).any(|phrase| {
+                let mut words = phrase.split_ascii_whitespace();
+                words.clone().count() == self.words.len()
+                    && words.all(|word| self.words.contains(&word))
+            })
     }
 
     /// Whether the title's key contains one of these parts.

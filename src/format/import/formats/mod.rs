@@ -58,7 +58,7 @@ impl Format {
 
     /// The titles that it has, each with those that may stand in its place.
     fn needed(&self) -> impl Iterator<Item = &'static str> {
-        self.needs.split(';').map(str::trim)
+        self.needs.split([';']).map(str::trim_ascii)
     }
 
     /// The column that tells which rows are of the format, and what such rows have there.

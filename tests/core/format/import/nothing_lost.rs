@@ -6,6 +6,8 @@ use crate::support::inventories::check_rows;
 
 #[path = "../../../fuzz/inventories.rs"]
 mod inventories;
+#[path = "../../../fuzz/platforms.rs"]
+mod platforms;
 
 /// Each row of every sample is a host or a VM, says something of one, or is named.
 #[test]
@@ -16,6 +18,10 @@ fn every_row_of_every_sample_is_used_or_named() {
         for text in texts {
             check_rows(&[(name, text)]);
         }
+    }
+    for files in platforms::PLATFORMS.into_iter().flat_map(|(_, all)| all) {
+        let named: Vec<(&str, &str)> = ["a", "b"].into_iter().zip(files.iter().copied()).collect();
+        check_rows(&named);
     }
 }
 
