@@ -1,7 +1,9 @@
 //! Which clusters does a file hold, and what is the answer about each?
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use headroom::base::words::list;
 use headroom::format::export::fleet_markdown;
 use headroom::format::import::{
     Cluster, ClusterKind, ClusterOpened, Each, Gathered, Opened, Options, each_of, gather,
@@ -117,7 +119,7 @@ pub fn answer(each: Each, arguments: &Arguments) -> Answer {
         ..Answer::default()
     };
     let (mut reports, mut failing, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
-    let mut judged = Vec::new();
+    let (mut judged, mut remarks) = (Vec::new(), Vec::new());
     let number = each.clusters.len();
     let mut has_vms = false;
     let format = arguments.format();
@@ -142,10 +144,7 @@ pub fn answer(each: Each, arguments: &Arguments) -> Answer {
             Err(problem) => vec![line(problem)],
         };
         let label = cluster.words();
-        answer.errors += &lines
-            .iter()
-            .map(|line| format!("{label}: {line}"))
-            .collect::<String>();
+        remarks.extend(lines.into_iter().map(|line| (label.clone(), line)));
         match status {
             0 => {}
             1 => failing.push(label),
@@ -179,6 +178,7 @@ pub fn answer(each: Each, arguments: &Arguments) -> Answer {
         Format::Markdown => answer.output = fleet_markdown(&fleet(judged), &[]),
         _ => answer.output = formats::written(format, &judged),
     }
+    answer.errors += &each_once(&remarks);
     answer.errors += &summary(arguments, number, &failing, &unanswered);
     if arguments.require.is_some() && answer.status == 0 && !has_vms {
         answer.status = 1;
@@ -189,6 +189,24 @@ pub fn answer(each: Each, arguments: &Arguments) -> Answer {
         answer.errors += &format!("required: not met. {why}\n");
     }
     answer
+}
+
+/// Remarks after the names of their clusters. What is said of many in the same words is said once: it would push
+/// their table off the screen.
+fn each_once(remarks: &[(String, String)]) -> String {
+    const MOST_NAMED: usize = 3;
+    let mut clusters: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (cluster, line) in remarks {
+        clusters.entry(line).or_default().push(cluster);
+    }
+    let once = |(cluster, line): &(String, String)| match clusters.get(line.as_str())? {
+        few if few.len() <= MOST_NAMED => Some(format!("{cluster}: {line}")),
+        _ => {
+            let many = clusters.remove(line.as_str())?;
+            Some(format!("{}: {line}", list(many, MOST_NAMED)))
+        }
+    };
+    remarks.iter().filter_map(once).collect()
 }
 
 /// An answer under its heading, with a blank line after what stands before.

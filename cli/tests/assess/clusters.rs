@@ -216,3 +216,19 @@ fn a_file_is_read_whole_or_not_at_all() {
     assert_eq!(refused.status, 2);
     assert!(refused.errors.contains("E3006"), "{}", refused.errors);
 }
+
+#[test]
+fn what_is_said_of_many_clusters_is_said_once() {
+    let rows = |row: fn(u32) -> String| (1..=6).map(row).collect::<String>();
+    let hosts = rows(|at| format!("a{at},64,16,C{at}\nb{at},64,16,C{at}\n"));
+    let vms = rows(|at| format!("vm{at},8,2,a{at},C{at}\n"));
+    let text = format!(
+        "Host,Memory (GiB),Cores,Cluster\n{hosts}\nVM,Memory (GiB),vCPUs,Host,Cluster\n{vms}"
+    );
+    let errors = ask(&["-"], &text).errors;
+    assert_eq!(errors.matches("E3412").count(), 1, "{errors}");
+    assert!(
+        errors.contains("C1, C2 and 4 more: warning E3412"),
+        "{errors}"
+    );
+}
