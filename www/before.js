@@ -36,11 +36,21 @@
     notice.dataset.said = '';
     notice.querySelector('button').hidden = false;
   };
-  const again = 'Please try again; your plan is still stored in this browser.';
-  globalThis.failed = (problem) => say(`Headroom could not be started (${problem}).`, again);
+  // After a deployment an old document asks for files that are gone, and a new one helps. Once a minute at most.
+  const retry = () => {
+    if (root.dataset.started !== undefined || Date.now() - (history.state?.retried ?? 0) < 60_000) return;
+    history.replaceState({ retried: Date.now() }, '');
+    location.reload();
+  };
+  const fail = (cause) => {
+    if (location.protocol === 'file:') return;
+    say(cause, 'Please try again; your plan is still stored in this browser.');
+    setTimeout(retry, 3_000);
+  };
+  globalThis.failed = (problem) => fail(`Headroom could not be started (${problem}).`);
   addEventListener('error', ({ target }) => {
     const address = target.src ?? target.href;
-    if (address) say(`A part of Headroom could not be loaded (${address.split('/').pop()}).`, again);
+    if (address) fail(`A part of Headroom could not be loaded (${address.split('/').pop()}).`);
   }, true);
   // The app may have taken the place of the button before anything here comes to it.
   addEventListener('click', ({ target }) => {

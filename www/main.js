@@ -1,5 +1,6 @@
 // Starts the app with the module that `load.js` has compiled, once for the page and for its workers.
-import { initSync, startPage } from './headroom.js';
+import { answer, initSync, startPage } from './headroom.js';
+import { joinTo } from './parts.js';
 
 async function compile(address) {
   const response = await fetch(address);
@@ -12,10 +13,10 @@ async function compile(address) {
 
 try {
   const module = (await globalThis.compiled) ?? (await compile(new URL('./headroom_bg.wasm', import.meta.url)));
-  initSync({ module });
+  joinTo(initSync({ module }));
   // What somebody does meanwhile does not wait for both steps.
   await new Promise((go) => setTimeout(go));
-  startPage(module, new URL('./worker.js', import.meta.url).href, new URL('./inventory.js', import.meta.url).href);
+  startPage(module, new URL('./worker.js', import.meta.url).href, new URL('./inventory.js', import.meta.url).href, answer);
 } catch (problem) {
   globalThis.failed?.(problem);
   throw problem;

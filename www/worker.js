@@ -2,14 +2,17 @@
 // A question is [number, bytes, plan]; the answer is [number, true, bytes]. While it is worked out there may be
 // [number, false, what is known so far].
 import { answer, initSync } from './headroom.js';
+import { joinTo } from './parts.js';
 
-addEventListener('message', ({ data }) => {
+addEventListener('message', async ({ data }) => {
   if (data instanceof WebAssembly.Module) {
-    initSync({ module: data });
+    joinTo(initSync({ module: data }));
     postMessage([0, true]);
     return;
   }
   const [number, question, plan] = data;
   const tell = (part) => postMessage([number, false, part]);
-  postMessage([number, true, answer(question, plan, tell)]);
+  postMessage([number, true, await answer(question, plan, tell)]);
 });
+// What fails must reach the page as an error.
+addEventListener('unhandledrejection', ({ reason }) => { throw reason; });

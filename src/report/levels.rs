@@ -25,7 +25,7 @@ pub struct Chip {
     pub failures: u32,
     /// How many sets are survived.
     pub survived: Survived,
-    /// `63/66` where that says more than the state; else empty.
+    /// `63/66`, of many sets `95 %`, where that says more than the state; else empty.
     pub counts: String,
     /// The whole truth, for a tooltip and for screen readers.
     pub label: String,
@@ -39,7 +39,11 @@ pub fn chip(answers: &Answers, level: &Level) -> Chip {
     Chip {
         failures: level.failures,
         survived,
-        counts: if shown { of_room(level) } else { String::new() },
+        counts: if shown {
+            in_short(level)
+        } else {
+            String::new()
+        },
         label: sentence(answers, level),
     }
 }
@@ -47,6 +51,10 @@ pub fn chip(answers: &Answers, level: &Level) -> Chip {
 /// Sets survived of all sets: `63/66`, or `at least 40/1,225`; where votes or data are lost that is
 /// said instead.
 pub fn share(answers: &Answers, level: &Level) -> String {
+    share_as(answers, level, of_room)
+}
+
+fn share_as(answers: &Answers, level: &Level, of_room: fn(&Level) -> String) -> String {
     let room = answers.verdict_on_room(level);
     let standing = answers.ground.after(level.failures);
     let what = match standing.cause() {
@@ -64,12 +72,30 @@ pub fn share(answers: &Answers, level: &Level) -> String {
 
 /// Sets of which the VMs find room.
 pub(super) fn of_room(level: &Level) -> String {
-    let least = if level.survived + level.failed < level.sets {
+    let (survived, sets) = (count(level.survived), count(level.sets));
+    format!("{}{survived}/{sets}", at_least(level))
+}
+
+/// The same where there is little room: many sets as a percentage, which is rounded down.
+fn in_short(level: &Level) -> String {
+    const FEW: u64 = 999;
+    if level.sets <= FEW {
+        return of_room(level);
+    }
+    let percent = u128::from(level.survived) * 100 / u128::from(level.sets);
+    match at_least(level) {
+        "" if percent == 0 && level.survived > 0 => "< 1 %".to_owned(),
+        least => format!("{least}{percent} %"),
+    }
+}
+
+/// What stands before a number of survived sets while others are undecided.
+fn at_least(level: &Level) -> &'static str {
+    if level.survived + level.failed < level.sets {
         "≥ "
     } else {
         ""
-    };
-    format!("{least}{}/{}", count(level.survived), count(level.sets))
+    }
 }
 
 /// What the loss of a level's number of hosts at once does, to votes and data as well.
@@ -333,7 +359,7 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
         let worst = level.worst.as_ref().filter(|worst| !worst.hosts.is_empty());
         let worst = worst.map(|worst| format!("worst {}", hosts(&answers.cluster, &worst.hosts)));
         let mut row = Row {
-            figure: share(answers, level),
+            figure: share_as(answers, level, in_short),
             note: worst.unwrap_or_default(),
             ..chart::levels::level(answers, level)
         };

@@ -8,6 +8,7 @@
 //! |---|---|
 //! | [`verdict`](fn@verdict) | whether the cluster is safe, and the next worse truth |
 //! | [`levels`] | what each number of failures does |
+//! | [`pairs`] | which two hosts must not fail together |
 //! | [`Loss`] | what fails, in which order, and what may move: the label of an answer |
 //! | [`quorum`] | what the cluster's votes survive |
 //! | [`storage`] | what its data survive, and whether they have room |
@@ -49,6 +50,7 @@ pub mod migration;
 mod money;
 pub mod moves;
 pub mod operations;
+pub mod pairs;
 pub mod placement;
 pub mod platform;
 mod points;

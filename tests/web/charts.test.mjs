@@ -10,7 +10,9 @@ test('a chart is read with the keyboard, a pointer and a finger, and nothing mov
   const figure = page.getByRole('figure').filter({ has: chart });
   const said = figure.locator('.readout');
   await said.getByText('Point at the chart').waitFor({ timeout: 30_000 });
-  const before = await figure.boundingBox();
+  // Where it stands in its view, however far that is scrolled.
+  const place = () => figure.evaluate((one) => [one.offsetLeft, one.offsetTop, one.offsetWidth, one.offsetHeight]);
+  const before = await place();
   await chart.focus();
   for (const [key, expect] of [
     ['ArrowRight', /^May fail: 1 host, 0:00:00 to /],
@@ -29,7 +31,7 @@ test('a chart is read with the keyboard, a pointer and a finger, and nothing mov
   assert.match(await said.innerText(), /^hv02: patched, /);
   await patched('hv05').tap();
   assert.match(await said.innerText(), /^hv05: patched, /);
-  assert.deepEqual(await figure.boundingBox(), before);
+  assert.deepEqual(await place(), before);
   assert.deepEqual(problems, []);
 });
 

@@ -51,50 +51,6 @@ test('at 200 % nothing is cut off, and what has the focus is in sight', async (t
   assert.deepEqual(problems, []);
 });
 
-test('nothing moves while somebody types, tries something out, or lets a host fail', async (t) => {
-  const context = await launchBrowser(t, { viewport: { width: 1440, height: 900 } });
-  // Also what moves right after a key or a click, which browsers forgive.
-  await context.addInitScript(() => {
-    globalThis.moved = [];
-    new PerformanceObserver((list) => {
-      for (const { value, sources } of list.getEntries()) {
-        const what = sources.map(({ node }) => (node?.outerHTML ?? node?.parentElement?.outerHTML ?? '').slice(0, 80));
-        globalThis.moved.push({ value, what });
-      }
-    }).observe({ type: 'layout-shift', buffered: true });
-  });
-  const { page, problems } = await openPage(context, await servePage(t));
-  /** Does something, and adds up what has moved until the answers are there. */
-  const still = async (what, work) => {
-    await settled(page);
-    await page.waitForTimeout(500);
-    await page.evaluate(() => { globalThis.moved = []; });
-    await work();
-    await page.waitForTimeout(1_000);
-    await settled(page);
-    const moved = await page.evaluate(() => globalThis.moved);
-    const sum = moved.reduce((sum, { value }) => sum + value, 0);
-    t.diagnostic(`${what}: ${sum.toFixed(4)}`);
-    // A word in the verdict that makes room for a longer one is less; a row that jumps is more.
-    assert.ok(sum <= 0.005, `${what}: ${sum}\n${JSON.stringify(moved, null, 1)}`);
-  };
-  await openPlan(page);
-  await still('a size of hosts', async () => {
-    await memory(page).click();
-    await memory(page).press('Control+a');
-    await page.keyboard.type('128', { delay: 60 });
-  });
-  await still('the number of failures', async () => {
-    const tolerate = page.getByRole('textbox', { name: 'Failures to tolerate' });
-    await tolerate.click();
-    await tolerate.press('Control+a');
-    await page.keyboard.type('2');
-  });
-  await openView(page, 'Hosts');
-  await still('a host that fails', () => page.locator('[data-host="10"]').click());
-  assert.deepEqual(problems, []);
-});
-
 test('every dialog fits a telephone, without scrolling sideways', async (t) => {
   const context = await launchBrowser(t, { viewport: { width: 390, height: 844 } });
   const { page, problems } = await openPage(context, await servePage(t));

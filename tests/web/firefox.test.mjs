@@ -81,6 +81,7 @@ test('in Firefox a worker that cannot be loaded is done without, and after the f
   served.refused = /^worker-/;
   const alone = await open(browser, served.url);
   await says(alone.page, '.verdict', 'Survives any 1 of 12 hosts');
+  await says(alone.page, '.advice.list', 'Nothing');
   await alone.page.close();
 
   served.refused = null;
@@ -91,4 +92,6 @@ test('in Firefox a worker that cannot be loaded is done without, and after the f
   await page.reload();
   await started(page);
   await says(page, '.verdict', 'Survives any 1 of 12 hosts');
+  await page.evaluate(() => document.getElementById('tab-maintenance').click());
+  await says(page, '#night', 'Patching 12 hosts');
 });

@@ -1,5 +1,7 @@
 // How fast is the page, on a slow telephone and with a large plan? Medians of five; `cargo xtask bench page`.
-import { launchBrowser, openPage, openPlan, servePage } from './harness.mjs';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { chromiumProgram, launchBrowser, openPage, openPlan, servePage } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const ends = [];
@@ -12,6 +14,16 @@ async function slowly(page) {
   await session.send('Network.enable');
   await session.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 });
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+}
+
+/** Lighthouse on its telephone: four scores, and the total blocking time. Only this needs it, so it is fetched on request. */
+async function lighthouse(url) {
+  const flags = ['--headless=new', '--disable-gpu', '--disable-background-networking', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])];
+  const options = ['--yes', 'lighthouse@12.8.2', url, '--quiet', '--output=json', '--no-enable-error-reporting', `--chrome-flags=${flags.join(' ')}`];
+  const { stdout } = await promisify(execFile)('npx', options, { env: { ...process.env, CHROME_PATH: chromiumProgram() }, maxBuffer: 64 << 20 });
+  const { categories, audits } = JSON.parse(stdout);
+  const scores = ['performance', 'accessibility', 'best-practices', 'seo'].map((name) => categories[name].score);
+  return [...scores, audits['total-blocking-time'].numericValue];
 }
 
 /** A page with 64 hosts and 8,000 VMs, each in a row of its own. */
@@ -27,7 +39,7 @@ async function largePlan(served) {
   return page;
 }
 
-/** From a keystroke to the paint, and from the end of typing to the new verdict. */
+/** From a keystroke to the paint, and from the end of the pause after typing to the new verdict. */
 const edit = () => {
   const painted = () => new Promise((next) => requestAnimationFrame(() => {
     const { port1, port2 } = new MessageChannel();
@@ -51,13 +63,17 @@ const edit = () => {
       await pause(30);
     }
     const strip = document.querySelector('.strip');
+    const answered = () => new Promise((next) => {
+      const observer = new MutationObserver(() => strip.classList.contains('pending') || next(observer.disconnect()));
+      observer.observe(strip, { attributeFilter: ['class'] });
+    });
+    await pause(1_000);
     for (let turn = 0; turn < 9; turn += 1) {
+      // The page's own pause begins a little later, when it has drawn the keystroke.
+      const begin = performance.now() + 250;
       type(`${20 + turn} GiB`);
-      await pause(20);
-      const begin = performance.now();
-      input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-      await painted();
-      while (strip.classList.contains('pending')) await pause(1);
+      while (!strip.classList.contains('pending')) await pause(0);
+      await answered();
       verdicts.push(performance.now() - begin);
       await pause(1_000);
     }
@@ -94,17 +110,25 @@ try {
     await slowly(page);
     await page.addInitScript(() => {
       globalThis.long = [];
-      new PerformanceObserver((list) => long.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask', buffered: true });
+      new PerformanceObserver((list) => long.push(...list.getEntries())).observe({ type: 'longtask', buffered: true });
     });
     await page.goto(served.url, { waitUntil: 'commit' });
     await page.waitForFunction(() => document.documentElement.dataset.started !== undefined, null, { timeout: 60_000 });
     live.push(await page.evaluate(() => performance.now()));
     painted.push(await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0].startTime));
-    blocked.push(await page.evaluate(() => long.reduce((sum, duration) => sum + Math.max(0, duration - 50), 0)));
+    // Total blocking time is what long tasks after the first paint take beyond 50 ms.
+    const beyond = (first) => long.filter(({ startTime }) => startTime >= first).reduce((sum, { duration }) => sum + duration - 50, 0);
+    blocked.push(await page.evaluate(beyond, painted.at(-1)));
     await page.close();
   }
   console.log('On a slow telephone (ms; aimed at: 1,000 to the verdict, 4,500 until it is live, 200 blocked)');
   console.log(`the verdict is painted ${median(painted).toFixed(0)}, the page is live ${median(live).toFixed(0)}, blocked ${median(blocked).toFixed(0)}`);
+
+  const audits = [];
+  for (let turn = 0; turn < 5; turn += 1) audits.push(await lighthouse(served.url));
+  const [speed, accessibility, practices, search, blocking] = audits[0].map((_, at) => median(audits.map((audit) => audit[at])));
+  console.log('\nLighthouse on a telephone (aimed at: 0.95, 1, 1, 1, and 200 ms blocked)');
+  console.log(`performance ${speed}, accessibility ${accessibility}, best practices ${practices}, SEO ${search}, blocked ${blocking.toFixed(0)}`);
 
   const page = await largePlan(served);
   const { keystrokes, verdicts } = await page.evaluate(edit);

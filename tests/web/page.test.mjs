@@ -129,13 +129,16 @@ test('losses that are too many for the page are counted in the background', asyn
   await openPlan(page);
   await hosts.fill('28');
   await openView(page, 'Failures');
-  await levels.getByText('7,770/7,770').waitFor();
+  await page.getByText('Each number of failures, with its worst loss').click();
+  await page.getByRole('cell', { name: '7,770/7,770' }).waitFor();
+  assert.match(await levels.innerText(), /100 %/);
   assert.doesNotMatch(await levels.innerText(), /not counted/);
   // Another plan: the worker begins anew.
   await openPlan(page);
   await hosts.fill('24');
   await openView(page, 'Failures');
-  await levels.getByText('5,456/5,456').waitFor();
+  await page.getByText('Each number of failures, with its worst loss').click();
+  await page.getByRole('cell', { name: '5,456/5,456' }).waitFor();
   assert.deepEqual(problems, []);
 });
 

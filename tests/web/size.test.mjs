@@ -1,12 +1,14 @@
 // How much does a visit transfer?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openPage, servePage, sizes } from './harness.mjs';
+import { launchBrowser, openPage, openView, servePage, settled, sizes } from './harness.mjs';
 
 /** Bytes before the verdict of the example is painted, compressed with brotli: the document, which holds its style and one script. */
 const PAINTED = 20_000;
-/** Bytes that somebody has loaded who has edited the plan. What a spare host is worth took 15 KB, with its settings. */
+/** Bytes that somebody has loaded who has edited the plan. */
 const EDITING = 900_000;
+/** Bytes until the page is live: they take 3.5 of the 4.5 s that a slow telephone may need. */
+const LIVE = 700_000;
 
 test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at most ${EDITING / 1000} KB`, async (t) => {
   const served = await servePage(t);
@@ -31,5 +33,14 @@ test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at
   await page.getByLabel('Name of the plan').fill('Edited');
   await page.waitForLoadState('networkidle');
   await page.waitForTimeout(1_000);
-  check(EDITING);
+  const later = check(EDITING).filter((name) => /^headroom_(shared|usual)-/.test(name));
+  assert.equal(later.length, 2);
+  const live = later.reduce((rest, name) => rest - files[name].brotli, transferred().total);
+  t.diagnostic(`${live} bytes until the page is live`);
+  assert.ok(live <= LIVE, `${live} bytes`);
+  for (const view of ['Failures', 'Migration', 'Maintenance', 'Outage', 'Growth', 'Validate', 'Rules']) {
+    await openView(page, view);
+    await settled(page);
+  }
+  assert.deepEqual(served.requests.filter((path) => path.includes('inventory')), [], 'views need no other module');
 });

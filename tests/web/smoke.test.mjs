@@ -1,9 +1,11 @@
 // Does the built page start, quietly, and keep to itself?
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { dist, launchBrowser, openPage, servePage } from './harness.mjs';
+import { pathToFileURL } from 'node:url';
+import { dist, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 test('the page starts below any path without an error and without a request elsewhere', async (t) => {
   const served = await servePage(t, { below: '/some/where/' });
@@ -18,6 +20,7 @@ test('the page starts below any path without an error and without a request else
 test('the content-security policy allows nothing but the files of the page', async (t) => {
   const { page } = await openPage(await launchBrowser(t), await servePage(t));
   const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
+  const hashOf = async (selector) => `'sha256-${createHash('sha256').update(await page.locator(selector).textContent()).digest('base64')}'`;
   assert.deepEqual(policy.split(';').map((rule) => rule.trim()).sort(), [
     "base-uri 'none'",
     "connect-src 'self'",
@@ -25,17 +28,17 @@ test('the content-security policy allows nothing but the files of the page', asy
     "form-action 'none'",
     "img-src 'self' data: blob:",
     "manifest-src 'self'",
-    "script-src 'self' 'wasm-unsafe-eval'",
-    "style-src 'self'",
+    `script-src 'self' 'wasm-unsafe-eval' ${await hashOf('script:not([src])')}`,
+    `style-src 'self' ${await hashOf('style')}`,
     "worker-src 'self'",
   ]);
   const refused = await page.evaluate(() => fetch('https://example.org/').then(() => false, () => true));
   assert.ok(refused, 'a request to another site must be refused');
 });
 
-test('nothing is written inline and nothing is referred to by an absolute address', async () => {
+test('nothing is written inline but the first script and the style, and nothing is referred to by an absolute address', async () => {
   const html = await readFile(join(dist, 'index.html'), 'utf8');
-  assert.doesNotMatch(html, /<style|\sstyle=|\son\w+=|<script(?![^>]*\ssrc=)/i);
+  assert.deepEqual(html.match(/<style|\sstyle=|\son\w+=|<script(?![^>]*\ssrc=)/gi), ['<script', '<style']);
   for (const [, address] of html.matchAll(/\s(?:src|href)="([^"]*)"/g)) {
     assert.match(address, /^(\.\/[\w.-]+|#\/\w*|#[\w-]+)$/);
   }
@@ -50,6 +53,40 @@ test('a browser that cannot start the app says so', async (t) => {
   await page.getByRole('alert').getByText(/could not be (started|loaded).*try again/s).waitFor();
   // The answers about the example are there all the same.
   await page.getByText('Survives any 1 of 12 hosts').first().waitFor();
+});
+
+test('a script that is missing is asked for once more', async (t) => {
+  const served = await servePage(t);
+  served.refused = /^main-/;
+  const page = await (await launchBrowser(t)).newPage();
+  await page.goto(served.url);
+  await page.getByRole('alert').getByText(/could not be loaded \(main-/).waitFor();
+  served.refused = null;
+  await page.locator('html[data-started]').waitFor();
+});
+
+test('opened from a file, the page says what to do', async (t) => {
+  const page = await (await launchBrowser(t)).newPage();
+  await page.goto(pathToFileURL(join(dist, 'index.html')).href);
+  await page.waitForTimeout(1_000);
+  assert.match(await page.getByRole('alert').first().innerText(), /cannot run from a file.*web server/s);
+});
+
+test('a part of the module that does not arrive is told of where it is missed, and asked for again', async (t) => {
+  const served = await servePage(t);
+  served.refused = /^headroom_(views|usual)/;
+  const { page } = await openPage(await launchBrowser(t), served);
+  const failure = 'This could not be calculated: reload the page.';
+  await page.getByRole('group', { name: 'What to do' }).getByText(failure).waitFor();
+  await openView(page, 'Maintenance');
+  await viewOf(page, 'Maintenance').getByText(failure).waitFor();
+  // Verdicts need none of the parts, and plans are kept without them.
+  await page.getByLabel('Name of the plan').fill('Without parts');
+  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without parts'));
+  served.refused = null;
+  await openView(page, 'Overview');
+  await openView(page, 'Maintenance');
+  await page.getByRole('application', { name: /^The night, host by host/ }).waitFor({ timeout: 30_000 });
 });
 
 test('the verdict is painted before any module has arrived, and nothing moves when the app takes over', async (t) => {
@@ -89,6 +126,8 @@ test('after the first visit the page opens without a connection, and a new versi
   await page.waitForFunction(() => document.documentElement.dataset.started !== undefined);
   await page.getByLabel('Name of the plan').fill('Without a connection');
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without a connection'));
+  await openView(page, 'Maintenance');
+  await page.getByRole('application', { name: /^The night, host by host/ }).waitFor({ timeout: 30_000 });
   await page.evaluate(() => dispatchEvent(new Event('new-version')));
   await page.getByText('There is a new version of Headroom.').waitFor();
 });

@@ -52,11 +52,20 @@ test('a plan of 64 hosts and 8,000 VMs is edited without a delay, with few rows 
   const plan = { format: 'headroom-plan', version: 1, name: 'Large', platform: 'proxmox-ve', hosts: [{ name: 'host1', count: 64, memoryMib: 1_572_864, cores: 96 }], vms };
   await page.locator('input[type=file]').setInputFiles({ name: 'large.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
   await page.locator('.strip').getByText(/of 64 hosts/).first().waitFor();
+  const beyond = () => page.evaluate(() => {
+    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
+    return { sideways: scrollWidth - clientWidth, down: scrollHeight - clientHeight };
+  });
+  await page.setViewportSize({ width: 390, height: 844 });
+  await settled(page);
+  assert.equal((await beyond()).sideways, 0);
+  await page.setViewportSize({ width: 1440, height: 900 });
   for (const view of ['Plan', 'Hosts', 'Placement', 'Migration', 'Plan']) {
     await page.getByRole('tab', { name: view, exact: true }).click();
     await settled(page);
     const rows = await page.locator('main :is(tr, .row, .lane)').count();
     assert.ok(rows <= 600, `${view}: ${rows} rows`);
+    assert.deepEqual(await beyond(), { sideways: 0, down: 0 }, view);
   }
   const times = await page.evaluate(async () => {
     const input = document.querySelector('#vm-0-vms---memoryMib');

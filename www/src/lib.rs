@@ -1,5 +1,5 @@
 //! The Headroom page. Its programs in `bin/` are the modules of which it is made: one for the page and
-//! its workers, and one for files that come and go.
+//! its workers, and one that reads inventories.
 //!
 //! [`state`] holds everything and changes by actions only. Workers answer plans ([`ask`]) with
 //! sentences, tables and drawings ([`report`]), and the page draws them: [`app`] is its frame,
@@ -28,7 +28,7 @@ use wasm_bindgen::JsValue;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use app::first_view;
-pub use ask::{Files, Plans, Questions};
+pub use ask::{Inventories, Part, Questions, Usual, Verdicts, Views};
 pub use browser::worker::Modules;
 
 /// Starts the page.

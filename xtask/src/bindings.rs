@@ -9,7 +9,9 @@ use std::path::{Path, PathBuf};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::failure::{Failure, Outcome};
+use crate::parts;
 use crate::process;
+use crate::site::Files;
 use crate::tools;
 
 /// The target of everything that runs in a browser.
@@ -20,6 +22,8 @@ pub struct Bindings {
     pub wasm: Vec<u8>,
     pub javascript: Vec<u8>,
     pub typescript: Vec<u8>,
+    /// The parts of the module that are loaded later, if it has any.
+    pub later: Files,
 }
 
 impl Bindings {
@@ -46,6 +50,8 @@ pub enum Part {
     Library(&'static [&'static str]),
     /// A program of it, which is a module by its exports.
     Program(&'static str),
+    /// A program that says where it is cut into [`parts`].
+    ProgramInParts(&'static str),
 }
 
 /// What a module is compiled for, which is a profile in `Cargo.toml`.
@@ -82,15 +88,21 @@ pub fn build(package: &str, part: Part, name: &str, aim: Aim) -> Outcome<Binding
             cargo.args(["--bin", program]);
             program.to_owned()
         }
+        Part::ProgramInParts(program) => {
+            cargo.args(["--bin", program, "--", "-Clink-arg=--emit-relocs"]);
+            program.to_owned()
+        }
     };
     cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags());
     process::run(&mut cargo)?;
     let built = target_folder().join(WASM).join(profile);
-    bind(
-        &built.join(file + ".wasm"),
-        &target_folder().join("bindings").join(name),
-        name,
-    )
+    let built = built.join(file + ".wasm");
+    let folder = target_folder().join("bindings").join(name);
+    let (first, later) = match part {
+        Part::ProgramInParts(_) => parts::cut(&built, &folder, name)?,
+        Part::Library(_) | Part::Program(_) => (built, Files::new()),
+    };
+    bind(&first, later, &folder, name)
 }
 
 /// Where Cargo puts what it builds.
@@ -100,7 +112,7 @@ pub fn target_folder() -> PathBuf {
 }
 
 /// Writes the module and its JavaScript to `folder`, as the command-line tool would, and reads them.
-fn bind(module: &Path, folder: &Path, name: &str) -> Outcome<Bindings> {
+fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<Bindings> {
     let not_bound = |problem| {
         Failure::new(format!(
             "{} cannot be bound: {problem:#}.",
@@ -112,6 +124,8 @@ fn bind(module: &Path, folder: &Path, name: &str) -> Outcome<Bindings> {
     bindgen
         .remove_name_section(true)
         .remove_producers_section(true);
+    // Later parts use what the first one exports.
+    bindgen.keep_lld_exports(!later.is_empty());
     // So that `init()` finds the WebAssembly file beside the JavaScript, as the command-line tool has it.
     bindgen.omit_default_module_path(false);
     let mut output = bindgen
@@ -119,7 +133,11 @@ fn bind(module: &Path, folder: &Path, name: &str) -> Outcome<Bindings> {
         .and_then(|bindgen| bindgen.generate_output())
         .map_err(not_bound)?;
     let mut names = Vec::new();
-    for (number, import) in output.wasm_mut().imports.iter_mut().enumerate() {
+    let imports = output.wasm_mut().imports.iter_mut();
+    for (number, import) in imports
+        .filter(|one| one.module != parts::LOADER)
+        .enumerate()
+    {
         let long = std::mem::replace(&mut import.name, format!("i{number}"));
         names.push((long, import.name.clone()));
     }
@@ -132,6 +150,7 @@ fn bind(module: &Path, folder: &Path, name: &str) -> Outcome<Bindings> {
         wasm: read(format!("{name}_bg.wasm"))?,
         javascript: shorten(&read(format!("{name}.js"))?, &names).into_bytes(),
         typescript: read(format!("{name}.d.ts"))?,
+        later,
     };
     if String::from_utf8_lossy(&bindings.javascript).contains("./snippets/") {
         return Err(Failure::new(

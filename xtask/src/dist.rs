@@ -55,9 +55,9 @@ fn write(site: &Files, folder: &Path) -> Outcome<Vec<Size>> {
     Ok(sizes)
 }
 
-/// What reads inventories is loaded when one arrives.
+/// What reads inventories is loaded when one arrives, and what other views show when one is opened.
 fn is_loaded_later(name: &str) -> bool {
-    name.contains("inventory")
+    name.contains("inventory") || name.contains("views")
 }
 
 fn table(sizes: &[Size]) -> String {

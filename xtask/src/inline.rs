@@ -1,12 +1,13 @@
 //! Which files stand in the document itself? Nothing is drawn before they are there, and asked for one by one each
 //! would take as long as the document. The content-security policy allows them by their hash.
 
+use std::collections::BTreeMap;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
 use crate::failure::{Failure, Outcome};
-use crate::site::Files;
 
 /// A file, what asks for it in the document, the element that holds it instead, and what stands in the policy for its hash.
 const HELD: [(&str, &str, &str, &str); 2] = [
@@ -25,7 +26,7 @@ const HELD: [(&str, &str, &str, &str); 2] = [
 ];
 
 /// Puts the files into the document and takes them from the site.
-pub fn hold(files: &mut Files, document: &str) -> Outcome {
+pub fn hold(files: &mut BTreeMap<String, Vec<u8>>, document: &str) -> Outcome {
     let missing = |what: &str| Failure::new(format!("{document} has no {what}."));
     let page = files.get(document).ok_or_else(|| missing("content"))?;
     let mut page = String::from_utf8_lossy(page).into_owned();
@@ -61,7 +62,7 @@ pub fn allow(page: &str) -> String {
 mod tests {
     use super::*;
 
-    fn files(document: &str) -> Files {
+    fn files(document: &str) -> BTreeMap<String, Vec<u8>> {
         let files = [
             ("index.html", document),
             ("before.js", "go()"),

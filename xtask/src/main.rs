@@ -15,6 +15,7 @@ mod inline;
 mod js;
 mod npm;
 mod page;
+mod parts;
 mod process;
 mod serve;
 mod site;

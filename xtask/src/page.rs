@@ -1,6 +1,6 @@
 //! What is the page made of? The static files of `www/`, and the app, compiled and bound.
 //!
-//! The page and its workers are one module. Another one reads and writes files: `www/inventory.js` loads it with the first one.
+//! The page and its workers are one module, in parts. Another one reads inventories: `www/inventory.js` loads it with the first one.
 //! The first view is drawn by the build and put into the document, so that it is there before any module.
 
 use std::path::Path;
@@ -13,9 +13,9 @@ use crate::site::{self, Files};
 use crate::slim;
 
 /// Programs of the page, and the ES modules that they become: the scripts in `www/` import them by these names.
-const MODULES: [(&str, &str, Aim); 2] = [
-    ("page", "headroom", Aim::Size),
-    ("inventory", "headroom_inventory", Aim::Speed),
+const MODULES: [(Part, &str, Aim); 2] = [
+    (Part::ProgramInParts("page"), "headroom", Aim::Size),
+    (Part::Program("inventory"), "headroom_inventory", Aim::Speed),
 ];
 
 /// Builds the release page: every file as it is to be served.
@@ -25,9 +25,10 @@ pub fn build() -> Outcome<Files> {
         *document = with_first_view(document)?.into_bytes();
     }
     for (program, name, aim) in MODULES {
-        let bindings = bindings::build("headroom-www", Part::Program(program), name, aim)?;
+        let bindings = bindings::build("headroom-www", program, name, aim)?;
         sources.insert(format!("{name}.js"), bindings.javascript);
         sources.insert(format!("{name}_bg.wasm"), bindings.wasm);
+        sources.extend(bindings.later);
     }
     for (name, content) in &mut sources {
         *content = slim::slim(name, std::mem::take(content));

@@ -119,7 +119,7 @@ impl Assembly {
             let word = &after[..end];
             let target = word.strip_prefix("./").unwrap_or(word);
             rest = after;
-            if FIXED.contains(&target) || target == name {
+            if FIXED.contains(&target) || target == name || is_property(&after[end..]) {
                 continue;
             }
             if self.sources.contains_key(target) {
@@ -127,10 +127,7 @@ impl Assembly {
                 replaced.push_str("./");
                 replaced.push_str(&served);
                 rest = &after[end..];
-            } else if word.starts_with("./")
-                && kind(target).is_some()
-                && !is_property(&after[end..])
-            {
+            } else if word.starts_with("./") && kind(target).is_some() {
                 return Err(Failure::new(format!(
                     "{name} refers to `{word}`, which is not a file of www/."
                 )));

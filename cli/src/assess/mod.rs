@@ -303,7 +303,7 @@ impl Assessed {
 
 /// The same plan on every platform; what differs in each only with details.
 fn platforms(plan: &Plan, details: bool) -> String {
-    let text = advice::rarely_asked(plan, "platforms", Effort::THOROUGH).map(|mut text| {
+    let text = advice::advice(plan, "platforms", Effort::THOROUGH).map(|mut text| {
         let tables = text.blocks.iter_mut().filter_map(|block| match block {
             Block::Table(table) if !details => Some(table),
             _ => None,

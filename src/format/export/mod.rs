@@ -12,6 +12,7 @@
 //! | `report` | the whole assessment as Markdown, for a ticket |
 //! | `hosts` | what each host carries, as SVG |
 //! | `levels` | which losses are survived, as SVG |
+//! | `pairs` | what the loss of each host does, and of each two, as SVG |
 //! | `times` | how long each VM is away, as SVG |
 //! | `migration` | how migrations grow with memory, as SVG |
 //! | `night`, `drain` | the patch night host by host, and the slowest drain move by move, as SVG |
@@ -50,7 +51,7 @@ use crate::proof::{self, Formula};
 use crate::report::advice::advice;
 use crate::report::blocks::{AdviceText, Block};
 use crate::report::placement::{self, PlacementRow};
-use crate::report::{levels, migration, operations, restarts, summary, title};
+use crate::report::{levels, migration, operations, pairs, restarts, summary, title};
 use crate::settings::Effort;
 use crate::survival::deeper;
 
@@ -69,7 +70,7 @@ pub struct Exported {
 }
 
 /// Every kind, in the order in which they are offered, with a title that says the format.
-pub const KINDS: [(&str, &str); 20] = [
+pub const KINDS: [(&str, &str); 21] = [
     ("report", "Report for a ticket, Markdown"),
     ("plan", "Plan document, JSON"),
     ("placement", "Planned placement, CSV"),
@@ -81,6 +82,7 @@ pub const KINDS: [(&str, &str); 20] = [
     ("fewest-moves", "Fewest moves that make it safe, commands"),
     ("hosts", "Chart of the hosts, SVG or PNG"),
     ("levels", "Chart of failures survived, SVG or PNG"),
+    ("pairs", "Chart of each host and each two, SVG or PNG"),
     ("times", "Chart of the downtime of each VM, SVG or PNG"),
     ("migration", "Chart of live migrations, SVG or PNG"),
     ("night", "Chart of a patch night, SVG or PNG"),
@@ -257,6 +259,10 @@ fn chart(kind: &str, plan: &Plan, assessment: &Assessment, answers: &Answers) ->
             Some(hosts(plan, policy, answers, placement, None).drawing)
         }
         "levels" => Some(levels::drawing(answers, &answers.levels)),
+        "pairs" => {
+            let is_small = plan.host_count() <= pairs::MOST_HOSTS;
+            is_small.then(|| pairs::Matrix::of(answers, &|_| true).drawing())
+        }
         "times" => migration::picture(plan, &answers.migration),
         _ => {
             let workload = migration::typical_workload(plan);

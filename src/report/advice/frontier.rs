@@ -4,6 +4,7 @@ use super::super::Loss;
 use super::super::blocks::{AdviceText, Block, Table};
 use super::super::headroom::{condition, size};
 use crate::advice::{Frontier, frontier::Point};
+use crate::base::words::vms;
 use crate::chart::{self, Drawing};
 use crate::report::reason::limit;
 use crate::units::count;
@@ -27,9 +28,9 @@ pub fn frontier(loss: Loss, frontier: &Frontier) -> AdviceText {
         ),
     };
     let says = |point: &Point| {
-        let number_of_first = count(point.first.into());
+        let number_of_first = vms(point.first.into());
         format!(
-            "{number_of_first} VMs of {first}, and beside them {} of {second}",
+            "{number_of_first} of {first}, and beside them {} of {second}",
             number(point)
         )
     };

@@ -100,35 +100,13 @@ pub fn topics(plan: &Plan) -> Vec<(&'static str, &'static str)> {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<AdviceText> {
-    if RARELY_ASKED.contains(&topic) {
-        rarely_asked(plan, topic, effort)
-    } else {
-        of_plan(plan, topic, effort)
-    }
-}
-
-/// The topics that [`rarely_asked`] answers: the page has them in a module that it loads later.
-pub const RARELY_ASKED: [&str; 15] = [
-    "rules",
-    "platforms",
-    "balance",
-    "off",
-    "worth",
-    "frontier",
-    "night",
-    "outage",
-    "year",
-    "growth",
-    "moves",
-    "start",
-    "readiness",
-    "storage",
-    "migration",
-];
-
-/// The answer about a topic that few people ask about.
-pub fn rarely_asked(plan: &Plan, topic: &str, effort: Effort) -> Option<AdviceText> {
     match topic {
+        "next" => next_with_parts(plan, effort, &mut |_| {}),
+        "hosts" => {
+            let all = hosts_to_buy(plan, effort);
+            (!all.is_empty()).then(|| hosts(Loss::of_plan(plan), &all))
+        }
+        "runway" => runway(plan, effort),
         "rules" => {
             let answers = assess(plan, effort.to_decide(plan)).answers?;
             Some(describe_rules(&answers, &compare(plan, &answers)))
@@ -161,23 +139,11 @@ pub fn rarely_asked(plan: &Plan, topic: &str, effort: Effort) -> Option<AdviceTe
     }
 }
 
-/// The answer about every other topic.
-pub fn of_plan(plan: &Plan, topic: &str, effort: Effort) -> Option<AdviceText> {
-    let loss = Loss::of_plan(plan);
-    match topic {
-        "next" => next_with_parts(plan, effort, &mut |_| {}),
-        "hosts" => {
-            let all = hosts_to_buy(plan, effort);
-            (!all.is_empty()).then(|| hosts(loss, &all))
-        }
-        // The overview has room for a sentence.
-        "runway" => {
-            let found = find_growth(plan, effort)?;
-            let text = AdviceText::new(growth::headline(loss, &found), []);
-            limited(plan, text, found.months.below.is_some())
-        }
-        _ => None,
-    }
+/// When the cluster is full, in one sentence. Nothing if the plan has errors, or does not grow.
+pub fn runway(plan: &Plan, effort: Effort) -> Option<AdviceText> {
+    let found = find_growth(plan, effort)?;
+    let text = AdviceText::new(growth::headline(Loss::of_plan(plan), &found), []);
+    limited(plan, text, found.months.below.is_some())
 }
 
 /// What is to be done next; `tell` hears the list as far as it is known, whenever there is more of it.

@@ -17,7 +17,7 @@ use crate::state::{Action, Model, Notice};
 
 /// So long somebody has to pause while typing, in milliseconds: “1” and “12” are no answers to
 /// “128”.
-const PAUSE: u32 = 250;
+pub(super) const PAUSE: u32 = 250;
 
 /// Has the plan answered whenever it has changed.
 #[hook]

@@ -14,8 +14,9 @@ use crate::state::{Action, Model, Notice, Offer};
 use crate::tabs::{Decided, Heard, Stored};
 use crate::versions::{MOST_GUARDED, Unkept};
 
-/// So long the plan must stand still, in milliseconds.
-const MOMENT: u32 = 250;
+/// So long the plan must stand still, in milliseconds. One worker answers in turn, so this is a little longer than
+/// the pause before the verdict is asked for.
+const MOMENT: u32 = super::answering::PAUSE + 50;
 
 /// Keeps the plan.
 pub struct Keeper {

@@ -7,7 +7,8 @@ use headroom::model::Plan;
 use yew::Callback;
 
 use crate::ask::assess::Assess;
-use crate::ask::texts::Open;
+use crate::ask::texts::{Open, Resume};
+use crate::ask::{Ask, Listed, Plans};
 use crate::browser::{address, drawn, storage, worker};
 use crate::report::Report;
 use crate::state::open::{Read, Refusal};
@@ -37,7 +38,7 @@ fn import(text: &str) -> Action {
 /// Reads what the page opens with, and has it answered.
 pub fn begin(then: impl FnOnce(Start) + 'static) {
     let stored = storage::stored_text();
-    read(stored.clone().map(Open::Saved), move |saved| {
+    read(stored.clone().map(Resume), move |saved| {
         if let (Some(text), Some(saved)) = (stored, &saved) {
             storage::has_read(text, saved.is_ok());
         }
@@ -78,7 +79,10 @@ fn answer(plan: &Rc<Plan>, then: impl FnOnce(Rc<Report>) + 'static) {
 }
 
 /// Reads a text, if there is one.
-fn read(text: Option<Open>, then: impl FnOnce(Option<Read>) + 'static) {
+fn read<Text>(text: Option<Text>, then: impl FnOnce(Option<Read>) + 'static)
+where
+    Text: Ask<Answer = Result<Plan, Refusal>> + Listed<Module = Plans>,
+{
     let Some(text) = text else {
         return then(None);
     };

@@ -183,10 +183,9 @@ fn Answered(props: &AnswerProps) -> Html {
     answer(&props.shown)
 }
 
-/// The answer about a topic, whichever module gives it.
+/// The answer about a topic.
 fn answered(plan: &Plan, topic: &str) -> AdviceText {
     at_once(topics::Topic(topic.to_owned()), plan)
-        .or_else(|| at_once(topics::Rare(topic.to_owned()), plan))
         .unwrap_or_else(|| panic!("nothing about {topic}"))
 }
 
@@ -361,10 +360,10 @@ fn a_view_for_paper_has_all_rows_as_soon_as_it_is_printed() {
         });
         (
             page.matches("<th scope=\"row\"").count(),
-            page.contains("The first 10 of 400 rows"),
+            page.contains("The first 8 of 400 rows"),
         )
     };
-    assert_eq!(rows(Paper::Preview), (10, true));
+    assert_eq!(rows(Paper::Preview), (8, true));
     assert_eq!(rows(Paper::Printed), (400, false));
 }
 

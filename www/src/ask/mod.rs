@@ -15,8 +15,8 @@
 //! | [`learn`] | what do logs of migrations say? |
 //! | [`fleet`] | how does each cluster of an inventory stand? |
 //!
-//! Questions about files that come and go, and what few people ask ([`Files`]), are answered by a module of its
-//! own, which is loaded with the first one.
+//! The page's own module answers all that is about [`Plans`]. It arrives in parts, each with the first question
+//! that needs it ([`Part`]). Inventories ([`Files`]) are read by a module of its own.
 //!
 //! Questions and answers cross as bytes, with the plan that they are about beside them: the worker
 //! keeps what it found out about a plan for as long as the same one comes ([`Desk`]). Both ends are
@@ -51,26 +51,61 @@ pub trait Ask: Listed + Serialize + DeserializeOwned + 'static {
     fn answer(self, desk: &mut Desk, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer;
 }
 
-/// A question that is one of those that a module answers.
-pub trait Listed: Sized {
-    /// All of them.
-    type List: Questions;
+/// A question that stands in one of the lists below.
+pub trait Listed {
+    /// The module that answers it.
+    type Module: Module;
 
-    /// As one of them.
-    fn listed(self) -> Self::List;
+    /// As it crosses to a worker: the part that answers it, and the question as one of its list.
+    fn encoded(self) -> Vec<u8>;
 }
 
-/// Any question that a module answers, as it crosses to a worker.
-pub trait Questions: Serialize + DeserializeOwned + 'static {
-    /// Whether the questions are about files, which a module of its own reads.
-    const ARE_ABOUT_FILES: bool;
+/// A WebAssembly module that workers are made of.
+pub trait Module: 'static {
+    /// Whether it is the one that reads inventories.
+    const READS_FILES: bool;
+}
 
+/// The page's own module.
+pub struct Plans;
+
+/// The module that reads inventories.
+pub struct Files;
+
+impl Module for Plans {
+    const READS_FILES: bool = false;
+}
+
+impl Module for Files {
+    const READS_FILES: bool = true;
+}
+
+/// A part of a module. The build finds out which code belongs to it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Part {
+    /// What is there as soon as the module is.
+    First,
+    /// What nearly every visit asks for, a moment after the verdict.
+    Usual,
+    /// What other views and dialogs show.
+    Views,
+}
+
+impl Part {
+    /// The part that answers a question in bytes; nothing if the bytes are none.
+    pub fn of(question: &[u8]) -> Option<Part> {
+        decode(question)
+    }
+}
+
+/// Any question that one part of a module answers.
+pub trait Questions: DeserializeOwned {
     /// Answers the question; `tell` hears what is known before the end.
     fn answer(self, desk: &mut Desk, tell: &mut dyn FnMut(Vec<u8>)) -> Vec<u8>;
 }
 
 macro_rules! questions {
-    ($(#[$about:meta])* $list:ident, $are_about_files:literal: $($module:ident::$name:ident),* $(,)?) => {
+    ($(#[$about:meta])* $list:ident, $part:ident of $home:ident: $($module:ident::$name:ident),* $(,)?) => {
         $(#[$about])*
         #[derive(Serialize, Deserialize)]
         pub enum $list {
@@ -78,16 +113,14 @@ macro_rules! questions {
         }
 
         $(impl Listed for $module::$name {
-            type List = $list;
+            type Module = $home;
 
-            fn listed(self) -> $list {
-                $list::$name(self)
+            fn encoded(self) -> Vec<u8> {
+                encode(&(Part::$part, $list::$name(self)))
             }
         })*
 
         impl Questions for $list {
-            const ARE_ABOUT_FILES: bool = $are_about_files;
-
             fn answer(self, desk: &mut Desk, tell: &mut dyn FnMut(Vec<u8>)) -> Vec<u8> {
                 match self {
                     $($list::$name(question) => {
@@ -101,35 +134,46 @@ macro_rules! questions {
 }
 
 questions! {
-    /// Questions about a plan.
-    Plans, false:
+    /// Questions that never wait for a connection: the verdict, and what keeps the plan.
+    Verdicts, First of Plans:
     assess::Assess,
+    texts::Resume,
+    texts::ToDocument,
+}
+
+questions! {
+    /// Questions of the overview and the map of hosts, and links.
+    Usual, Usual of Plans:
     assess::Simulate,
     assess::Adopt,
     carry::Carry,
     carry::Beside,
     deepen::Deepen,
     deepen::TakeOver,
+    texts::Open,
+    texts::ToLink,
+    topics::Glance,
+}
+
+questions! {
+    /// Questions of the other views, and of dialogs.
+    Views, Views of Plans:
     pairs::Pairs,
     topics::Topic,
     topics::Explain,
     topics::Effect,
-    texts::Open,
-    texts::ToDocument,
-    texts::ToLink,
+    topics::Compare,
+    texts::ToExport,
+    learn::Learn,
 }
 
 questions! {
-    /// Questions about files, and about plans beside each other, which few people ask.
-    Files, true:
+    /// Questions about inventories.
+    Inventories, First of Files:
     inventory::Look,
     inventory::Choose,
     inventory::Take,
     inventory::ReadRows,
-    texts::ToExport,
-    learn::Learn,
-    topics::Compare,
-    topics::Rare,
     fleet::TakeEach,
     fleet::Judge,
     fleet::Earlier,
@@ -154,7 +198,7 @@ pub fn answer<Q: Questions>(
     about: Option<&[u8]>,
     tell: &mut dyn FnMut(Vec<u8>),
 ) -> Option<Vec<u8>> {
-    let question: Q = decode(question)?;
+    let (_, question): (Part, Q) = decode(question)?;
     desk.take(about);
     Some(question.answer(desk, tell))
 }
@@ -169,21 +213,22 @@ pub fn at_once<Q: Ask>(question: Q, about: &headroom::model::Plan) -> Q::Answer 
 
 #[cfg(test)]
 mod tests {
-    use super::{Desk, Listed, Plans, answer, assess::Assess, decode, encode};
+    use super::{Desk, Listed, Part, Verdicts, answer, assess::Assess, decode, encode};
     use crate::report::Report;
     use crate::state::example;
 
     #[test]
     fn a_question_crosses_with_its_plan_and_is_answered_in_bytes() {
-        let question = encode(&Assess.listed());
+        let question = Assess.encoded();
+        assert_eq!(Part::of(&question), Some(Part::First));
         let plan = encode(&example::plan());
         let mut desk = Desk::default();
-        let bytes = answer::<Plans>(&mut desk, &question, Some(&plan), &mut |_| {});
+        let bytes = answer::<Verdicts>(&mut desk, &question, Some(&plan), &mut |_| {});
         let report: Report = decode(&bytes.unwrap_or_default()).expect("a report");
         assert_eq!(report, super::at_once(Assess, &example::plan()));
         assert!(report.answers.is_some());
         assert_eq!(
-            answer::<Plans>(&mut desk, &question[1..], None, &mut |_| {}),
+            answer::<Verdicts>(&mut desk, &question[1..], None, &mut |_| {}),
             None
         );
     }

@@ -1,15 +1,6 @@
 //! Which two hosts must not fail together?
 
-use std::ops::Range;
-
-use headroom::base::Status;
-use headroom::base::sorting::sort_by_key;
-use headroom::cluster::{Cluster, Host, HostIndex};
-use headroom::report::levels::{before_any_failure, sentence};
-use headroom::report::words::{memory, vms_of};
-use headroom::settings::Effort;
-use headroom::survival::failing_set;
-use headroom::survival::{Cause, Footing};
+use headroom::report::pairs::Matrix;
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, Desk};
@@ -25,118 +16,16 @@ pub struct Pairs {
     pub of: usize,
 }
 
-/// A row for each host in service, with a loss for itself and each host before it.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Matrix {
-    /// What is wrong before anything fails: then no loss is told apart from it, and there are no rows.
-    pub already: Option<String>,
-    /// The hosts: name, and number in the plan, the first being 1.
-    pub hosts: Vec<(String, u32)>,
-    /// The losses: host 1; host 2 with 1, host 2; host 3 with 1, with 2, host 3; … A row of another part is empty.
-    pub rows: Vec<Vec<Loss>>,
-    /// Rows beside each other whose hosts share a fault domain or a site, and not all do.
-    pub places: Vec<Range<usize>>,
-}
-
-/// What a loss does.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Loss {
-    /// Whether everything restarts.
-    pub status: Status,
-    /// Memory of the VMs that find no host, in KiB.
-    pub missing: i64,
-    /// What becomes of the VMs.
-    pub sentence: String,
-}
-
 impl Ask for Pairs {
     type Answer = Option<Matrix>;
 
     fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let (_, known) = desk.settled();
         let answers = known.assessment.answers.as_ref()?;
-        let (cluster, situation) = (&answers.cluster, answers.situation());
-        let mut levels = answers.levels.iter().filter(|level| level.failures > 0);
-        if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
-            return Some(Matrix {
-                already: Some(sentence(answers, level)),
-                ..Matrix::default()
-            });
-        }
-        let hosts: Vec<_> = cluster.hosts_in_service().collect();
-        let loss = |lost: Vec<_>| {
-            let standing = answers.ground.may_fail(&[], &lost);
-            if standing.footing() == Footing::Lost {
-                let what = match standing.cause() {
-                    Some(Cause::Data) => "data",
-                    _ => "votes",
-                };
-                return Loss {
-                    status: Status::Broken,
-                    missing: i64::MAX,
-                    sentence: format!("the cluster may lose its {what}, and stop"),
-                };
-            }
-            match failing_set(&situation, lost, Effort::INTERACTIVE) {
-                None => Loss {
-                    status: Status::Ok,
-                    missing: 0,
-                    sentence: "every VM restarts".to_owned(),
-                },
-                Some(set) => {
-                    let left = vms_of(cluster, &set.left_over, false);
-                    let (status, certainty) = match set.reason {
-                        Some(_) => (Status::Broken, "find no host"),
-                        None => (Status::Unknown, "found no host yet, which is no proof"),
-                    };
-                    let weight = memory(set.left_over_memory);
-                    Loss {
-                        status,
-                        missing: set.left_over_memory,
-                        sentence: format!("VMs that {certainty}: {left}, {weight} in all"),
-                    }
-                }
-            }
-        };
         // A later row is longer: neighbours are in different parts.
-        let is_here = |at: usize| at % self.of.max(1) == self.part;
-        let rows = hosts.iter().enumerate().map(|(at, host)| {
-            let before = hosts.iter().take(at).map(|other| vec![*other, *host]);
-            let all = before.chain([vec![*host]]).filter(|_| is_here(at));
-            all.map(loss).collect()
-        });
-        let named = hosts
-            .iter()
-            .map(|host| (cluster.host_name(*host), host.0 + 1));
-        Some(Matrix {
-            already: None,
-            hosts: named.collect(),
-            rows: rows.collect(),
-            places: places(cluster, &hosts),
-        })
+        let is_here = |row: usize| row % self.of.max(1) == self.part;
+        Some(Matrix::of(answers, &is_here))
     }
-}
-
-fn places(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<Range<usize>> {
-    let runs = |of: fn(&Host) -> HostIndex| {
-        let place = |host: &HostIndex| of(&cluster.hosts[host.position()]);
-        let mut next = 0;
-        let runs = hosts.chunk_by(|one, other| place(one) == place(other));
-        let runs = runs.map(|run| {
-            let first = next;
-            next += run.len();
-            first..next
-        });
-        let is_some = |run: &Range<usize>| run.len() > 1 && run.len() < hosts.len();
-        runs.filter(is_some).collect::<Vec<_>>()
-    };
-    let mut places = runs(|host| host.fault_domain);
-    for site in runs(|host| host.site) {
-        if !places.contains(&site) {
-            places.push(site);
-        }
-    }
-    places
 }
 
 impl Pairs {
@@ -151,45 +40,9 @@ impl Pairs {
     }
 }
 
-impl Matrix {
-    /// With the rows of another part.
-    #[must_use]
-    pub fn joined(mut self, other: Matrix) -> Matrix {
-        for (row, other) in self.rows.iter_mut().zip(other.rows) {
-            row.extend(other);
-        }
-        self
-    }
-
-    /// The loss of two hosts, by their rows; of one, if they are the same.
-    pub fn loss(&self, one: usize, other: usize) -> Option<&Loss> {
-        self.rows.get(one.max(other))?.get(one.min(other))
-    }
-
-    /// What is lost, by rows: names and numbers.
-    pub fn lost(&self, one: usize, other: usize) -> Vec<&(String, u32)> {
-        let mut rows = vec![one.min(other), one.max(other)];
-        rows.dedup();
-        rows.into_iter()
-            .filter_map(|row| self.hosts.get(row))
-            .collect()
-    }
-
-    /// The worst losses that leave VMs without a host, as rows.
-    pub fn worst(&self, most: usize) -> Vec<(usize, usize)> {
-        let rows = (0..self.hosts.len()).flat_map(|high| (0..=high).map(move |low| (low, high)));
-        let missing =
-            |(low, high): &(usize, usize)| self.loss(*low, *high).map_or(0, |loss| loss.missing);
-        let mut worst: Vec<(usize, usize)> = rows.filter(|pair| missing(pair) > 0).collect();
-        sort_by_key(&mut worst, |pair| std::cmp::Reverse(missing(pair)));
-        worst.truncate(most);
-        worst
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{Loss, Matrix, Pairs};
+    use super::{Matrix, Pairs};
     use crate::ask::at_once;
     use crate::state::example;
     use headroom::base::Status;
@@ -222,7 +75,7 @@ mod tests {
             ..VmGroup::new("vm1", Memory::from_gib(8), 2)
         }];
         let matrix = at_once(Pairs { part: 0, of: 1 }, &plan).expect("no errors");
-        assert_eq!(matrix.rows, Vec::<Vec<Loss>>::new());
+        assert_eq!(matrix.rows, Vec::<Vec<_>>::new());
         let already = matrix.already.expect("a sentence");
         assert!(already.contains("node2 carries more than"), "{already}");
     }

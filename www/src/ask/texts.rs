@@ -13,8 +13,8 @@ use crate::state::open::Refusal;
 /// A text that holds one plan, or a name that stands for one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Open {
-    /// What the page has stored in the browser.
-    Saved(String),
+    /// A plan document.
+    Document(String),
     /// The part of an address after `#`.
     Link(String),
     /// An example, by its name.
@@ -25,7 +25,7 @@ impl Open {
     /// A link, whatever surrounds it, or the text of a document.
     pub fn any(text: &str) -> Open {
         if text.trim_start().starts_with('{') {
-            Open::Saved(text.to_owned())
+            Open::Document(text.to_owned())
         } else {
             Open::Link(
                 text.rsplit('#')
@@ -43,11 +43,23 @@ impl Ask for Open {
 
     fn answer(self, _: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let plan = match self {
-            Open::Saved(text) => document::decode(&text),
+            Open::Document(text) => document::decode(&text),
             Open::Link(text) => link::decode(&text),
             Open::Example(name) => return example::named(&name).ok_or_else(Refusal::unanswered),
         };
         plan.map_err(Refusal::of)
+    }
+}
+
+/// The plan in what the page has stored in the browser.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Resume(pub String);
+
+impl Ask for Resume {
+    type Answer = Result<Plan, Refusal>;
+
+    fn answer(self, _: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+        document::decode(&self.0).map_err(Refusal::of)
     }
 }
 

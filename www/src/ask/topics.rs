@@ -3,7 +3,7 @@
 use headroom::assess::Answers;
 use headroom::base::explain::Explanation;
 use headroom::model::Plan;
-use headroom::report::advice::{effect, next_with_parts, of_plan, rarely_asked};
+use headroom::report::advice::{advice, effect, next_with_parts, runway};
 use headroom::report::blocks::AdviceText;
 use headroom::report::compare::compare;
 use headroom::report::explain::about;
@@ -21,26 +21,42 @@ pub struct Topic(pub String);
 impl Ask for Topic {
     type Answer = Option<AdviceText>;
 
-    fn answer(self, desk: &mut Desk, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+    fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let plan = desk.plan();
-        let effort = Effort::thorough(&plan);
-        match self.0.as_str() {
-            "next" => next_with_parts(&plan, effort, &mut |part| tell(Some(part))),
-            topic => topic::of_page(&plan, topic).or_else(|| of_plan(&plan, topic, effort)),
+        topic::of_page(&plan, &self.0).or_else(|| advice(&plan, &self.0, Effort::thorough(&plan)))
+    }
+}
+
+/// The answer about a topic that the overview shows, which needs no code of the others.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Glance {
+    /// What to do next, line by line.
+    Next,
+    /// When the cluster is full.
+    Runway,
+}
+
+impl Glance {
+    /// The topic with this key, if the overview shows it.
+    pub fn of(key: &str) -> Option<Glance> {
+        match key {
+            "next" => Some(Glance::Next),
+            "runway" => Some(Glance::Runway),
+            _ => None,
         }
     }
 }
 
-/// The answer about a topic that few people ask about, by its key.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Rare(pub String);
-
-impl Ask for Rare {
+impl Ask for Glance {
     type Answer = Option<AdviceText>;
 
-    fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+    fn answer(self, desk: &mut Desk, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let plan = desk.plan();
-        rarely_asked(&plan, &self.0, Effort::thorough(&plan))
+        let effort = Effort::thorough(&plan);
+        match self {
+            Glance::Next => next_with_parts(&plan, effort, &mut |part| tell(Some(part))),
+            Glance::Runway => runway(&plan, effort),
+        }
     }
 }
 
@@ -91,7 +107,7 @@ impl Ask for Effect {
 
 #[cfg(test)]
 mod tests {
-    use super::{Ask, Topic};
+    use super::{Ask, Glance};
     use crate::ask::{Desk, encode};
     use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, Witness};
     use headroom::report::blocks::{AdviceText, Block};
@@ -121,8 +137,7 @@ mod tests {
         let mut desk = Desk::default();
         desk.take(Some(&encode(&plan)));
         let mut told = Vec::new();
-        let next = Topic("next".to_owned());
-        let all = next.answer(&mut desk, &mut |part| told.extend(part));
+        let all = Glance::Next.answer(&mut desk, &mut |part| told.extend(part));
         let told: Vec<_> = told.iter().map(rows).collect();
         assert_eq!(told, [(2, 0), (3, 0)]);
         assert_eq!(all.as_ref().map(rows), Some((3, 2)));

@@ -1,6 +1,6 @@
 //! What `inventory.js` calls: files, and the questions about them.
 
-use headroom_www::Files;
+use headroom_www::Inventories;
 use js_sys::Function;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -13,7 +13,7 @@ pub fn add_file(name: String, bytes: Vec<u8>) {
 /// Answers a question about the files, in bytes. `tell` is called with how far reading is.
 #[wasm_bindgen]
 pub fn answer(question: &[u8], about: Option<Vec<u8>>, tell: &Function) -> Option<Vec<u8>> {
-    headroom_www::answer::<Files>(question, about.as_deref(), tell)
+    headroom_www::answer::<Inventories>(question, about.as_deref(), tell)
 }
 
 fn main() {}

@@ -1,26 +1,48 @@
 //! What `main.js` and `worker.js` call: the page, and its questions about plans.
+//!
+//! The build cuts the module at the functions that are marked: what only they lead to is a part, which `parts.js`
+//! loads when one of them is first called.
 
-use headroom_www::{Modules, Plans};
+use headroom_www::{Modules, Part, Usual, Verdicts, Views};
 use js_sys::Function;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// Starts the page. Its workers begin with the script at `worker_url`, and get this compiled `module`;
-/// `inventory_url` is the script of the workers that read inventories.
+/// `inventory_url` is the script of the workers that read inventories, and `answer` the function below.
 #[wasm_bindgen(js_name = startPage)]
-pub fn start_page(module: JsValue, worker_url: String, inventory_url: String) {
+pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, answer: Function) {
     headroom_www::start(Modules {
         module,
         worker_url,
         inventory_url,
+        answer,
     });
 }
 
-/// In a worker: answers a question about a plan, both in bytes. `tell` is called with what is known
-/// before the end.
+/// In a worker: answers a question about a plan, both in bytes; nothing if the part for it does not arrive.
+/// `tell` is called with what is known before the end.
 #[wasm_bindgen]
-pub fn answer(question: &[u8], about: Option<Vec<u8>>, tell: &Function) -> Option<Vec<u8>> {
-    headroom_www::answer::<Plans>(question, about.as_deref(), tell)
+pub async fn answer(question: Vec<u8>, about: Option<Vec<u8>>, tell: Function) -> Option<Vec<u8>> {
+    let about = about.as_deref();
+    match Part::of(&question)? {
+        Part::First => headroom_www::answer::<Verdicts>(&question, about, &tell),
+        Part::Usual => usual(&question, about, &tell).await.ok()?,
+        Part::Views => for_views(&question, about, &tell).await.ok()?,
+    }
+}
+
+type Answer = Result<Option<Vec<u8>>, SplitLoaderError>;
+
+#[wasm_split(usual, fallible)]
+fn usual(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
+    Ok(headroom_www::answer::<Usual>(question, about, tell))
+}
+
+#[wasm_split(views, fallible)]
+fn for_views(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
+    Ok(headroom_www::answer::<Views>(question, about, tell))
 }
 
 fn main() {}

@@ -18,12 +18,13 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use headroom::model::Plan;
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, Function, Promise, Uint8Array};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{MessageEvent, WorkerOptions, WorkerType};
 
-use crate::ask::{self, Ask, Desk, Listed, Plans, Questions, decode, encode};
+use crate::ask::{Ask, Listed, Module, Plans, decode, encode};
 
 pub use turns::{Alone, ask_alone, ask_aside, ask_each};
 
@@ -40,6 +41,8 @@ pub struct Modules {
     pub worker_url: String,
     /// The script of workers that read inventories, with a module of their own.
     pub inventory_url: String,
+    /// What workers call with a question, for the page to call where there are none.
+    pub answer: Function,
 }
 
 thread_local! {
@@ -49,8 +52,6 @@ thread_local! {
     static WORKS: Cell<(bool, bool)> = const { Cell::new((false, false)) };
     /// The worker that answers in turn.
     static PROMPT: RefCell<Option<Worker<Plans>>> = const { RefCell::new(None) };
-    /// What is answered on this thread.
-    static HERE: RefCell<Desk> = RefCell::default();
     /// The plan that was sent last, in bytes.
     static SENT: RefCell<Option<(Rc<Plan>, Uint8Array)>> = const { RefCell::new(None) };
 }
@@ -70,7 +71,7 @@ pub enum Heard<T> {
 }
 
 /// Asks the worker that answers in turn.
-pub fn ask<Q: Ask + Listed<List = Plans>>(
+pub fn ask<Q: Ask + Listed<Module = Plans>>(
     question: Q,
     about: Option<&Rc<Plan>>,
     then: impl FnOnce(Option<Q::Answer>) + 'static,
@@ -90,11 +91,11 @@ fn prompt() -> Worker<Plans> {
     })
 }
 
-/// A worker for questions of a list; when the last handle is dropped it ends, whatever it is doing.
-pub struct Worker<List = Plans>(Rc<Running>, PhantomData<List>);
+/// A worker with one of the modules; when the last handle is dropped it ends, whatever it is doing.
+pub struct Worker<M = Plans>(Rc<Running>, PhantomData<M>);
 
-impl<List> Clone for Worker<List> {
-    fn clone(&self) -> Worker<List> {
+impl<M> Clone for Worker<M> {
+    fn clone(&self) -> Worker<M> {
         Worker(self.0.clone(), PhantomData)
     }
 }
@@ -139,11 +140,11 @@ enum Reply {
     Answer(Option<Vec<u8>>),
 }
 
-impl<List: Questions> Worker<List> {
+impl<M: Module> Worker<M> {
     /// Starts a worker.
-    pub fn start() -> Worker<List> {
+    pub fn start() -> Worker<M> {
         let running = Rc::new(Running::default());
-        running.is_for_files.set(List::ARE_ABOUT_FILES);
+        running.is_for_files.set(M::READS_FILES);
         if running.begin().is_none() {
             running.give_up();
         }
@@ -156,7 +157,7 @@ impl<List: Questions> Worker<List> {
     }
 
     /// Asks a question about a plan.
-    pub fn ask<Q: Ask + Listed<List = List>>(
+    pub fn ask<Q: Ask + Listed<Module = M>>(
         &self,
         question: Q,
         about: Option<&Rc<Plan>>,
@@ -173,7 +174,7 @@ impl<List: Questions> Worker<List> {
     }
 
     /// Asks a question, also about files, and hears what there is to be said before the end.
-    pub fn follow<Q: Ask + Listed<List = List>>(
+    pub fn follow<Q: Ask + Listed<Module = M>>(
         &self,
         question: Q,
         about: Option<&Rc<Plan>>,
@@ -181,7 +182,6 @@ impl<List: Questions> Worker<List> {
         hear: impl Fn(Heard<Q::Answer>) + 'static,
     ) {
         let running = &self.0;
-        let question: List = question.listed();
         let number = running.last.get().wrapping_add(1);
         running.last.set(number);
         running
@@ -189,14 +189,14 @@ impl<List: Questions> Worker<List> {
             .set(running.has_files.get() || files.is_some());
         let message = Array::of4(
             &number.into(),
-            &Uint8Array::from(encode(&question).as_slice()),
+            &Uint8Array::from(question.encoded().as_slice()),
             &about.map(sent).into(),
             &files.cloned().into(),
         );
         running.waiting.borrow_mut().push(Waiting {
             number,
             message: message.clone(),
-            is_answered_here: !Q::IS_OPTIONAL && !List::ARE_ABOUT_FILES,
+            is_answered_here: !Q::IS_OPTIONAL && !M::READS_FILES,
             hear: Rc::new(move |reply| {
                 hear(match reply {
                     Reply::Part(bytes) => match decode(&bytes) {
@@ -325,7 +325,7 @@ impl Running {
             self.is_second.set(false);
         }
         drop(waiting);
-        let bytes = said.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
+        let bytes = bytes_of(&said);
         hear(if is_last {
             Reply::Answer(bytes)
         } else {
@@ -367,7 +367,7 @@ impl Running {
         for waiting in self.waiting.take() {
             let answer = move || {
                 if waiting.is_answered_here && !works {
-                    answer_here(&waiting)
+                    spawn_local(answer_here(waiting))
                 } else {
                     (waiting.hear)(Reply::Answer(None))
                 }
@@ -384,13 +384,20 @@ impl Drop for Running {
 }
 
 /// Answers a question on the page's own thread.
-fn answer_here(waiting: &Waiting) {
-    let part = |at| waiting.message.get(at).dyn_ref().map(Uint8Array::to_vec);
-    let (question, about) = (part(1).unwrap_or_default(), part(2));
-    let mut tell = |part| (waiting.hear)(Reply::Part(part));
-    let answer = HERE
-        .with_borrow_mut(|desk| ask::answer::<Plans>(desk, &question, about.as_deref(), &mut tell));
-    (waiting.hear)(Reply::Answer(answer));
+async fn answer_here(Waiting { message, hear, .. }: Waiting) {
+    let tell = Closure::<dyn Fn(JsValue)>::new({
+        let hear = hear.clone();
+        move |part| hear(Reply::Part(bytes_of(&part).unwrap_or_default()))
+    });
+    let arguments = Array::of3(&message.get(1), &message.get(2), tell.as_ref());
+    let answer =
+        HOME.with_borrow(|home| home.as_ref()?.answer.apply(&JsValue::NULL, &arguments).ok());
+    let answer = JsFuture::from(Promise::resolve(&JsValue::from(answer))).await;
+    hear(Reply::Answer(answer.ok().as_ref().and_then(bytes_of)));
+}
+
+fn bytes_of(said: &JsValue) -> Option<Vec<u8>> {
+    said.dyn_ref().map(Uint8Array::to_vec)
 }
 
 /// A plan in bytes, which are made once.

@@ -104,9 +104,12 @@ pub fn Settings(props: &AboutPlan) -> Html {
                 after: Box::new(after.clone()),
                 groups: groups.clone(),
             };
-            worker::ask(question, Some(&plan), move |text| {
-                effect.set(Some(text.map(|text| Shared::new(Answer::from(text)))));
+            let job = worker::ask_alone(question, Some(&plan), move |heard| {
+                if let worker::Heard::Answer(text) = heard {
+                    effect.set(Some(text.map(|text| Shared::new(Answer::from(text)))));
+                }
             });
+            move || drop(job)
         });
     }
     let enter = {

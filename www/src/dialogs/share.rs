@@ -84,6 +84,9 @@ pub fn Share(props: &AboutPlan) -> Html {
             </p>
             { choice(false, "Sizes, rules and settings, without names", &short) }
             { choice(true, "Everything, with names and where VMs run", &whole) }
+            if !address::look().failed.is_empty() {
+                <p class="soft">{ "The hosts that you let fail are in the second link only: the first does not say which VMs they run." }</p>
+            }
             <p class="soft">{ advice(link.len()) }</p>
             if *has_failed {
                 <p class="broken" role="alert">{ "A link could not be written: save the plan as a file, or reload the page." }</p>

@@ -132,7 +132,8 @@ pub fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
         <>
             <span class="name" title={row.name.clone()}>{ alike.rest(&row.name) }</span>
             { marks(row, read) }
-            <span class="number">{ &row.figure }</span>
+            // It ends where the one before ended: another figure, not one that has moved.
+            <span key={row.figure.clone()} class="number">{ &row.figure }</span>
             if !row.note.is_empty() {
                 <span class="note">{ &row.note }</span>
             }

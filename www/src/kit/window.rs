@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// Rows that come and go together.
 const BLOCK: usize = 10;
 
-/// Rows in sight on a tall screen: so many are expected before anybody scrolls.
+/// Rows in sight on a tall screen: so many are expected before the list is measured.
 const TALL: usize = 4 * BLOCK;
 
 /// Longer lists scroll by themselves.
@@ -110,18 +110,20 @@ impl Window {
 
     /// Follows the list when it is scrolled.
     pub fn onscroll(&self) -> Callback<Event> {
-        let (sight, drawn) = (self.sight.clone(), self.rows());
-        let length = self.length;
-        Callback::from(move |event: Event| {
-            let list: HtmlElement = event.target_unchecked_into();
-            let now = Sight {
-                first: first_in_sight(&list, &drawn),
-                room: (f64::from(list.client_height()) / HEIGHT).ceil() as usize,
-            };
-            if now.rows(length) != drawn {
-                sight.set(now);
-            }
-        })
+        let window = self.clone();
+        Callback::from(move |event: Event| window.follow(&event.target_unchecked_into()))
+    }
+
+    /// Draws what is in sight of the list, as high as that is.
+    pub fn follow(&self, list: &HtmlElement) {
+        let drawn = self.rows();
+        let now = Sight {
+            first: first_in_sight(list, &drawn),
+            room: (f64::from(list.client_height()) / HEIGHT).ceil() as usize,
+        };
+        if now.rows(self.length) != drawn {
+            self.sight.set(now);
+        }
     }
 
     /// The rows between the room of those before and after them.

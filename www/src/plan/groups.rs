@@ -6,7 +6,7 @@ use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::inputs::Inputs;
-use super::row::{GroupRow, in_brief, more};
+use super::row::{BriefRow, GroupRow, more};
 use crate::browser::grid;
 use crate::browser::page::{focus_soon, follow_arrows};
 use crate::kit::window::use_window;
@@ -37,6 +37,14 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     {
         let rows = rows.clone();
         use_effect(move || rows.cast::<Element>().iter().for_each(grid::keep_one_stop));
+    }
+    {
+        let (rows, window) = (rows.clone(), window.clone());
+        use_effect_with((), move |()| {
+            if let Some(list) = rows.cast().filter(|_| window.scrolls()) {
+                window.follow(&list);
+            }
+        });
     }
     {
         let (wanted, window) = (wanted.clone(), window.clone());
@@ -75,7 +83,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
         if window.is_whole(position) {
             html! { <GroupRow key={at} {groups} {at} inputs={inputs.clone()} /> }
         } else {
-            in_brief(groups, at, inputs)
+            html! { <BriefRow key={at} {groups} {at} inputs={inputs.clone()} /> }
         }
     };
     let is_searched = found.len() < number;

@@ -199,7 +199,9 @@ fn name_of(groups: Groups, at: usize, plan: &Plan) -> (&'static str, String) {
 }
 
 /// A row that one scrolls past: what its columns show, without inputs.
-pub fn in_brief(groups: Groups, at: usize, inputs: &Inputs) -> Html {
+#[component]
+pub fn BriefRow(props: &GroupRowProps) -> Html {
+    let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
     let (kind, name) = name_of(groups, at, &inputs.plan);
     let column = |path: Path| {
         let field = groups.field(at, path);
@@ -207,7 +209,7 @@ pub fn in_brief(groups: Groups, at: usize, inputs: &Inputs) -> Html {
         html! { <span>{ typed.unwrap_or_else(|| field.show(&inputs.plan).text) }</span> }
     };
     html! {
-        <div key={at} class="row is-brief" role="group" aria-label={format!("{kind} {name}")}>
+        <div class="row is-brief" role="group" aria-label={format!("{kind} {name}")}>
             { for groups.columns().into_iter().map(column) }
         </div>
     }

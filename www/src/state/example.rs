@@ -4,14 +4,25 @@
 //! The sizes are chosen so that the answer is worth reading: any one host may fail, and all
 //! but a few pairs.
 
+use std::sync::LazyLock;
+
 use headroom::format::document;
 use headroom::model::{Plan, PlatformId};
 
+const NAME: &str = "Example: 120 virtual servers on 12 hosts";
 const OPENED: &str = include_str!("../../../examples/plans/120-servers-on-12-hosts.json");
 
 /// The evaluated example: never an empty form.
 pub fn plan() -> Plan {
     document::decode(OPENED).unwrap_or_else(|_| Plan::empty("", PlatformId::HyperV2022))
+}
+
+/// Whether a plan is the example still: under another name, or with something tried out in it.
+pub fn is_in(shown: &Plan) -> bool {
+    static EXAMPLE: LazyLock<Plan> = LazyLock::new(plan);
+    // The name first: the example need not be read for the first view.
+    shown.name == NAME
+        || shown.hosts.starts_with(&EXAMPLE.hosts) && shown.vms.starts_with(&EXAMPLE.vms)
 }
 
 /// An example beside the one that the page opens with.
@@ -108,6 +119,16 @@ mod tests {
     use headroom::assess::assess;
     use headroom::settings::Effort;
     use headroom::survival::Verdict;
+
+    #[test]
+    fn the_example_is_known_by_its_name_or_by_what_is_in_it() {
+        let mut plan = super::plan();
+        assert_eq!(plan.name, super::NAME);
+        plan.name = "Mine".to_owned();
+        assert!(super::is_in(&plan));
+        plan.vms.pop();
+        assert!(!super::is_in(&plan));
+    }
 
     #[test]
     fn every_example_opens_without_errors() {

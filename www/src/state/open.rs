@@ -29,8 +29,8 @@ impl Refusal {
     /// A worker has failed.
     pub fn unanswered() -> Refusal {
         Refusal {
-            cause: "This part of Headroom has stopped working.".to_owned(),
-            action: "Reload the page.".to_owned(),
+            cause: "This part of Headroom could not be loaded, or has stopped working.".to_owned(),
+            action: "Check the connection, and reload the page.".to_owned(),
         }
     }
 }

@@ -44,7 +44,6 @@ pub fn hosts(page: Page<'_>) -> Html {
             <>
                 <p class="takeaway" id="cluster-takeaway">{ &hosts.caption }</p>
                 <Map hosts={hosts.clone()} {plan} is_planned={page.model.is_planned} dispatch={page.dispatch.clone()} />
-                { without_host(hosts) }
                 <details><summary>{ "Every host as a table" }</summary><DataTable table={hosts.table.clone()} /></details>
                 // The last, so that nothing moves when a host fails. One place, with something in it or not: what
                 // stands before it would be drawn anew otherwise, and lose the focus.
@@ -182,6 +181,7 @@ fn Map(props: &MapProps) -> Html {
                 onmousemove={on_mouse.clone()} onmouseup={on_mouse.clone()} onmouseleave={on_mouse}>
                 { for shown.chunks(rows).enumerate().map(column) }
             </div>
+            { without_host(hosts) }
             if parts > 1 {
                 <p class="no-print" role="group" aria-label="Hosts shown">
                     { for (0..parts).map(|at| part_button(at, first / MOST == at, hosts.bars.len(), &part)) }
@@ -247,7 +247,7 @@ fn without_host(hosts: &Hosts) -> Html {
     html! {
         <div class={classes!("lane", "left", without.is_none().then_some("is-none"))}>
             <span class="name">{ "no host" }</span>
-            <span class="names">{ names.to_owned() }</span>
+            <span class="names" title={names.to_owned()}>{ names.to_owned() }</span>
             <span class="number">{ memory.to_owned() }</span>
         </div>
     }
@@ -259,7 +259,7 @@ fn after_failure(page: Page<'_>, fallout: &Fallout) -> Html {
     let others = [&text.why, &text.room_made, &text.not_restarted];
     let others = others.into_iter().flatten();
     html! {
-        <div class="fallout">
+        <div key={text.sentence.clone()} class="fallout">
             <p>
                 { status(text.status) }{ " " }{ &text.sentence }
                 { for others.map(|sentence| html! { <>{ " " }{ sentence }</> }) }

@@ -5,13 +5,15 @@ use std::rc::Rc;
 
 use headroom::base::Status;
 use headroom::model::Plan;
+use headroom::report::pairs::{MOST_HOSTS, Matrix};
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
 
 use super::topic::SILENCE;
-use crate::ask::pairs::{Matrix, Pairs};
+use crate::ask::pairs::Pairs;
 use crate::browser::worker::{Alone, ask_each};
-use crate::kit::chart::part_of;
+use crate::kit::answer::{Details, Piece};
+use crate::kit::chart::{legend, part_of};
 use crate::kit::how::About;
 use crate::kit::names::Alike;
 use crate::kit::{FAILURE, Shared, icon, section, sends};
@@ -20,8 +22,7 @@ use crate::state::Action;
 /// The worst losses that are listed.
 const WORST: usize = 10;
 
-/// Hosts whose pairs are looked at one by one: twice as many have four times as many.
-const MOST_HOSTS: u64 = 128;
+const CALCULATING: &str = "Calculating …";
 const TOO_MANY: &str =
     "There are too many pairs of hosts to look at each one: the table below says what is known.";
 
@@ -34,6 +35,8 @@ const LONGEST_NAME: usize = 6;
 pub struct LossesProps {
     /// What a user does.
     pub dispatch: Callback<Action>,
+    /// The hosts that a user fails, the first being 1.
+    pub failed: Vec<u32>,
 }
 
 /// The matrix with the worst losses beside it.
@@ -41,7 +44,7 @@ pub struct LossesProps {
 pub fn Losses(props: &LossesProps) -> Html {
     let about = use_context::<About>();
     // The matrix, or what is said in its place.
-    let matrix = use_state(|| Err("Calculating …"));
+    let matrix = use_state(|| Err(CALCULATING));
     {
         let matrix = matrix.setter();
         use_effect_with(about, move |about| {
@@ -61,7 +64,12 @@ pub fn Losses(props: &LossesProps) -> Html {
     let shown = match &*matrix {
         Ok(matrix) => matrix.clone(),
         Err(said) => {
-            let said = html! { <p class="state soft" role="status">{ *said }</p> };
+            let class = classes!(
+                "state",
+                "soft",
+                (*said == CALCULATING).then_some("is-awaited")
+            );
+            let said = html! { <p {class} role="status">{ *said }</p> };
             return section("losses", title, said, Html::default());
         }
     };
@@ -78,7 +86,7 @@ pub fn Losses(props: &LossesProps) -> Html {
         let fail = Action::FailOnly(numbers(&shown, one, other));
         Some(html! {
             <li>
-                <button type="button" class="plain" onclick={sends(&props.dispatch, fail)}>{ names(&shown, one, other) }</button>
+                <button type="button" class="plain" onclick={sends(&props.dispatch, fail)}>{ shown.names(one, other) }</button>
                 { ": " }{ &loss.sentence }
             </li>
         })
@@ -90,7 +98,7 @@ pub fn Losses(props: &LossesProps) -> Html {
         Html::default(),
         html! {
             <div class="losses">
-                <Picture matrix={shown.clone()} dispatch={props.dispatch.clone()} />
+                <Picture matrix={shown.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()} />
                 <div>
                     if worst.is_empty() {
                         <p>{ "Whichever one or two hosts fail, every VM restarts." }</p>
@@ -98,10 +106,20 @@ pub fn Losses(props: &LossesProps) -> Html {
                         <p>{ "The worst, to be simulated with a click:" }</p>
                         <ol>{ for worst.into_iter().filter_map(item) }</ol>
                     }
+                    <EveryLoss matrix={shown.clone()} />
                 </div>
             </div>
         },
     )
+}
+
+/// The table behind the matrix.
+#[component]
+fn EveryLoss(props: &CellsProps) -> Html {
+    let table = use_memo(props.matrix.clone(), |matrix| {
+        Shared::new(vec![Piece::Table(Shared::new(matrix.table()))])
+    });
+    html! { <Details summary="Every loss as a table" inside={(*table).clone()} /> }
 }
 
 /// Has several workers answer, and puts what they say together.
@@ -129,14 +147,6 @@ fn ask_all(
     })
 }
 
-fn names(matrix: &Matrix, one: usize, other: usize) -> String {
-    let names = matrix
-        .lost(one, other)
-        .into_iter()
-        .map(|(name, _)| name.as_str());
-    names.collect::<Vec<_>>().join(" + ")
-}
-
 fn numbers(matrix: &Matrix, one: usize, other: usize) -> Vec<u32> {
     let hosts = matrix.lost(one, other).into_iter();
     hosts.map(|(_, number)| *number).collect()
@@ -146,6 +156,7 @@ fn numbers(matrix: &Matrix, one: usize, other: usize) -> Vec<u32> {
 #[derive(Properties, PartialEq)]
 struct PictureProps {
     matrix: Shared<Matrix>,
+    failed: Vec<u32>,
     dispatch: Callback<Action>,
 }
 
@@ -155,6 +166,17 @@ fn Picture(props: &PictureProps) -> Html {
     let matrix = &props.matrix;
     let place = use_node_ref();
     let pointed = use_state(|| (0_usize, 0_usize));
+    {
+        // What is simulated is what is read first.
+        let row_of = |number: &u32| matrix.hosts.iter().position(|(_, own)| own == number);
+        let rows: Vec<usize> = props.failed.iter().filter_map(row_of).collect();
+        let pointed = pointed.clone();
+        use_effect_with(rows, move |rows| match rows[..] {
+            [one] => pointed.set((one, one)),
+            [one, other] if *pointed != (one, other) => pointed.set((other, one)),
+            _ => {}
+        });
+    }
     let size = matrix.hosts.len();
     let (row, column) = (
         pointed.0.min(size.saturating_sub(1)),
@@ -195,7 +217,7 @@ fn Picture(props: &PictureProps) -> Html {
     };
     let loss = matrix.loss(row, column);
     let told = loss.map_or_else(String::new, |loss| {
-        format!("{}: {}", names(matrix, row, column), loss.sentence)
+        format!("{}: {}", matrix.names(row, column), loss.sentence)
     });
     html! {
         <div>
@@ -213,11 +235,12 @@ fn Picture(props: &PictureProps) -> Html {
                     let (from, size) = (place.start.to_string(), place.len().to_string());
                     html! { <rect class="place" x={from.clone()} y={from} width={size.clone()} height={size} /> }
                 }) }
-                <rect class="cursor" x={column.to_string()} y={row.to_string()} width="1" height="1" />
+                <rect key={format!("{row} {column}")} class="cursor" x={column.to_string()} y={row.to_string()} width="1" height="1" />
             </svg>
             <p class="readout" id="loss" aria-live="polite">
                 { for loss.map(|loss| icon(loss.status)) }{ " " }{ told }
             </p>
+            { legend(&Matrix::legend()) }
         </div>
     }
 }

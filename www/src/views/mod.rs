@@ -225,7 +225,7 @@ fn failures(page: Page<'_>) -> Html {
                 { section("survived", "Failures survived", Html::default(), html! {
                     <div class="levels"><Chart drawing={answers.levels.clone()} /></div>
                 }) }
-                <matrix::Losses dispatch={page.dispatch.clone()} />
+                <matrix::Losses dispatch={page.dispatch.clone()} failed={page.model.look.failed.clone()} />
             </div>
             <details>
                 <summary>{ "Each number of failures, with its worst loss" }</summary>

@@ -1,5 +1,7 @@
 //! Everything at a glance: a card for each question, with the way to its view.
 
+use headroom::chart::FULL;
+use headroom::chart::drawing::{Drawing, Row, Shape, Tone};
 use yew::prelude::*;
 
 use super::Page;
@@ -8,8 +10,8 @@ use super::topic::{Part, Topic};
 use super::ways_in::ways_in;
 use super::what_if::dials;
 use crate::kit::chart::Chart;
-use crate::kit::status;
 use crate::kit::table::DataTable;
+use crate::kit::{Shared, status};
 use crate::report::{Answered, BarState, Hosts};
 
 /// The overview.
@@ -52,7 +54,7 @@ fn cards(page: Page<'_>, answers: &Answered) -> Html {
             { card(page, "growth", "What to do", html! { <Topic topic="next" part={Part::Actions} /> }) }
             { card(page, "placement", "Placement", placement(answers)) }
             { card(page, "hosts", "The hosts", html! {
-                <><p>{ &hosts.caption }</p>{ fill(hosts) }</>
+                <><div class="fill"><Chart drawing={fill(hosts)} /></div><p>{ &hosts.caption }</p></>
             }) }
             { card(page, "migration", "Downtime", html! { <DataTable table={answers.times.clone()} /> }) }
         </div>
@@ -69,29 +71,30 @@ fn card(page: Page<'_>, view: &'static str, title: &str, inside: Html) -> Html {
 }
 
 /// How full each host is: a bar upwards for each.
-fn fill(hosts: &Hosts) -> Html {
-    let number = hosts.bars.len().max(1);
-    let each = 100.0 / number as f64;
-    let bars = hosts.bars.iter().enumerate().map(|(at, bar)| {
-        let (height, class) = match bar.state {
-            BarState::Serving if bar.share > 1.0 => (1.0, "bad"),
-            BarState::Serving => (bar.share, "large"),
-            BarState::Failed | BarState::Maintenance => (1.0, "kept"),
+fn fill(hosts: &Hosts) -> Shared<Drawing> {
+    const HEIGHT: f64 = 96.0;
+    let each = FULL / hosts.bars.len().max(1) as f64;
+    let mut row = Row::new("", "", HEIGHT);
+    row.bar(Tone::Free, 0.0, FULL, String::new());
+    for (at, bar) in hosts.bars.iter().enumerate() {
+        let (share, tone) = match bar.state {
+            BarState::Serving if bar.share > 1.0 => (1.0, Tone::Bad),
+            BarState::Serving => (bar.share, Tone::Large),
+            BarState::Failed | BarState::Maintenance => (1.0, Tone::Kept),
         };
-        let percent = |part: f64| format!("{:.2}%", part);
-        html! {
-            <rect {class} x={percent(at as f64 * each)} width={percent(each * 0.8)}
-                y={percent(100.0 - 100.0 * height)} height={percent(100.0 * height)}>
-                <title>{ &bar.label }</title>
-            </rect>
-        }
-    });
-    html! {
-        <svg class="chart fill" role="img" aria-label="How full each host is">
-            <rect class="room" width="100%" height="100%" />
-            { for bars }
-        </svg>
+        let area = Shape::Area {
+            x: at as f64 * each,
+            width: each * 0.8,
+            y: HEIGHT * (1.0 - share),
+            height: HEIGHT * share,
+        };
+        row.tell(tone, area, bar.label.clone());
     }
+    Shared::new(Drawing {
+        title: "How full each host is".to_owned(),
+        rows: vec![row],
+        ..Drawing::default()
+    })
 }
 
 fn placement(answers: &Answered) -> Html {
@@ -100,7 +103,7 @@ fn placement(answers: &Answered) -> Html {
         <>
             <p>{ status(text.status) }{ " " }{ &text.sentence }</p>
             { for text.moves.iter().map(|moves| html! { <p>{ moves }</p> }) }
-            <p class="soft">{ "Judged at the top: " }{ &answers.basis }</p>
+            <p class="soft"><small>{ "What the verdict is about" }</small>{ &answers.basis }</p>
         </>
     }
 }

@@ -152,7 +152,7 @@ fn Today() -> Html {
         let today = today.setter();
         use_effect_with((), move |()| today.set(page::today()));
     }
-    html! { <p class="soft">{ &*today }</p> }
+    html! { <p class="soft today">{ &*today }</p> }
 }
 
 fn print_button() -> Html {

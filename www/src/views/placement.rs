@@ -27,7 +27,7 @@ pub fn placement(page: Page<'_>) -> Html {
                 <>
                     <p>{ status(text.status) }{ " " }{ &text.sentence }</p>
                     { for lines.map(|line| html! { <p>{ line }</p> }) }
-                    <p class="soft">{ "Judged at the top: " }{ &answers.basis }</p>
+                    <p class="soft"><small>{ "What the verdict is about" }</small>{ &answers.basis }</p>
                     { blocks(&answers.refutation) }
                 </>
             }) }

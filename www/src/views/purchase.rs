@@ -21,7 +21,6 @@ pub fn growth(page: Page<'_>) -> Html {
     let plan = page.model.plan();
     html! {
         <>
-            { applying(page, html! { <Topic topic="next" title="What to do next" /> }) }
             { section("headroom", "Headroom", html! { <How of="Headroom" asked="headroom" /> }, html! {
                 <>
                     <p class="big">
@@ -36,6 +35,7 @@ pub fn growth(page: Page<'_>) -> Html {
                     <Asked ..asked(plan, answers.size, page.dispatch) />
                 </>
             }) }
+            { applying(page, html! { <Topic topic="next" title="What to do next" /> }) }
             if plan.growth_per_month.is_some() {
                 <Topic topic="growth" title="How long it will last" />
             }

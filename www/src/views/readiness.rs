@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use headroom::base::Status;
 use headroom::model::{Plan, Readiness};
-use headroom::readiness::{Check, Level};
 use headroom::report::blocks::Row;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -26,13 +25,15 @@ const ANSWERS: [(&str, &str); 4] = [
 pub fn readiness(page: Page<'_>) -> Html {
     let (plan, dispatch) = (page.model.plan().clone(), page.dispatch.clone());
     let input = Callback::from(move |row: Row| {
-        let code = row.cells.first().map_or("", |cell| &cell.text);
-        let mut checks = Level::ALL.into_iter().flat_map(Level::checks);
-        let check = checks.find(|check| check.code == code);
-        check.map_or_else(Html::default, |check| {
-            let asked = Asked { check, row: &row };
-            html! { <>{ asked.question(&plan, &dispatch) }{ asked.link(&plan, &dispatch) }</> }
-        })
+        let [code, title, ..] = row.cells.as_slice() else {
+            return Html::default();
+        };
+        let asked = Asked {
+            code: &code.text,
+            title: &title.text,
+            row: &row,
+        };
+        html! { <>{ asked.question(&plan, &dispatch) }{ asked.link(&plan, &dispatch) }</> }
     });
     let context = RowInput {
         about: "Code",
@@ -71,7 +72,8 @@ fn to_service(
 
 /// A check with the row that says what came of it.
 struct Asked<'a> {
-    check: &'static Check,
+    code: &'a str,
+    title: &'a str,
     row: &'a Row,
 }
 
@@ -84,16 +86,17 @@ impl Asked<'_> {
             Some(Field::Service(at, path)) => to_service(dispatch, at, path, plan.services.len()),
             Some(field) => to_input(dispatch.clone(), field),
         };
-        let label = format!("Go there, to the field of {}", self.check.code);
+        let label = format!("Go there, to the field of {}", self.code);
         html! { <button type="button" class="plain" aria-label={label} {onclick}>{ "Go there" }</button> }
     }
 
     /// Asks what an administrator knows. What the plan says by itself can only be accepted.
     fn question(&self, plan: &Rc<Plan>, dispatch: &Callback<Action>) -> Html {
-        let check = self.check;
-        let (answer, reason) = answer_in(&plan.readiness, check.code);
+        let (code, title) = (self.code, self.title);
+        let (answer, reason) = answer_in(&plan.readiness, code);
         let change = |value: fn(&Event) -> String, is_reason: bool| {
             let (plan, dispatch) = (plan.clone(), dispatch.clone());
+            let code = code.to_owned();
             let (answer, reason) = (answer.to_owned(), reason.to_owned());
             Callback::from(move |event: Event| {
                 let entered = value(&event);
@@ -103,7 +106,7 @@ impl Asked<'_> {
                     (entered.as_str(), reason.as_str())
                 };
                 let mut changed = Plan::clone(&plan);
-                set_answer(&mut changed.readiness, check.code, answer, reason);
+                set_answer(&mut changed.readiness, &code, answer, reason);
                 dispatch.emit(Action::Edit(Edit::Replace(Rc::new(changed))));
             })
         };
@@ -127,10 +130,10 @@ impl Asked<'_> {
         };
         html! {
             <>
-                <select aria-label={format!("{}: {}", check.code, check.title)} onchange={choose}>{ for options.map(option) }</select>
+                <select aria-label={format!("{code}: {title}")} onchange={choose}>{ for options.map(option) }</select>
                 if answer == "accepted" {
                     <input type="text" value={reason.to_owned()} onchange={explain} placeholder="Why?"
-                        aria-label={format!("Why {} is accepted", check.code)} />
+                        aria-label={format!("Why {code} is accepted")} />
                 }
             </>
         }

@@ -44,7 +44,7 @@ pub fn strip(page: Page<'_>) -> Html {
             { fallout.map_or_else(|| detail(page, answers), |_| otherwise(page, answers)) }
             { stepper(page, answers) }
             { chips(page, answers) }
-            <p class="room" title={answers.headroom.sentence.clone()}>
+            <p key={answers.headroom.number.clone()} class="room" title={answers.headroom.sentence.clone()}>
                 { "Headroom " }<b>{ &answers.headroom.number }</b><span>{ " VMs" }</span>
                 { for longest_outage(&answers.times).map(|time| html! { <small>{ "Longest downtime " }{ time }</small> }) }
             </p>
@@ -116,9 +116,10 @@ fn verdict(page: Page<'_>, answers: &Answered) -> Html {
     html! {
         <output class="verdict" aria-live="polite" title={text.headline.clone()}>
             { icon(text.status) }
-            <span class="word">{ text.status.word() }</span>
-            <strong>{ without_planned(text) }</strong>
-            { for about.map(|about| html! { <em>{ about }</em> }) }
+            <span key={text.status.word()} class="word">{ text.status.word() }</span>
+            // After another word it is another sentence, not one that has moved.
+            <strong key={text.status.key()}>{ without_planned(text) }</strong>
+            { for about.map(|about| html! { <em key={text.headline.clone()}>{ about }</em> }) }
         </output>
     }
 }
@@ -158,7 +159,7 @@ fn simulation(fallout: &Fallout) -> Html {
     let text = &fallout.text;
     html! {
         <output class="verdict simulated" aria-live="polite" title={text.sentence.clone()}>
-            { icon(text.status) }<strong><b>{ "Simulated:" }</b>{ " " }{ &text.sentence }</strong>
+            { icon(text.status) }<strong key="simulated"><b>{ "Simulated:" }</b>{ " " }{ &text.sentence }</strong>
         </output>
     }
 }
@@ -168,7 +169,7 @@ fn otherwise(page: Page<'_>, answers: &Answered) -> Html {
     let headline = &answers.verdict.headline;
     html! {
         <div class="detail">
-            <p title={headline.clone()}>{ "With all hosts: " }{ headline }</p>
+            <p key="otherwise" title={headline.clone()}>{ "With all hosts: " }{ headline }</p>
             <button type="button" class="plain" onclick={sends(page.dispatch, Action::FailOnly(Vec::new()))}>{ "Revive" }</button>
         </div>
     }

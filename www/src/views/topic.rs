@@ -3,9 +3,6 @@
 //! When the plan has changed, the answer is worked out anew; the earlier one stays in sight until
 //! then, and looks like it. Where there is none yet, what is known so far is shown.
 
-use std::any::Any;
-
-use headroom::report::advice::RARELY_ASKED;
 use yew::prelude::*;
 
 use super::Page;
@@ -74,6 +71,9 @@ pub fn Topic(props: &TopicProps) -> Html {
     let about = use_context::<About>();
     let known = use_state(|| Known::Nothing);
     let is_working = use_state(|| true);
+    // Until its first answer is whole nothing is shown below it, which would be pushed down.
+    let is_awaited = use_mut_ref(|| true);
+    *is_awaited.borrow_mut() &= *is_working;
     {
         // A list that grows where another one stands would move what is below it.
         let has_room = props.part == Part::Actions || !matches!(*known, Known::Answer(..));
@@ -98,11 +98,10 @@ pub fn Topic(props: &TopicProps) -> Html {
                     });
                     is_working.set(is_part);
                 };
-                let (about, topic) = (about.as_ref().map(|about| &about.0), topic.to_string());
-                let job: Box<dyn Any> = if RARELY_ASKED.contains(&topic.as_str()) {
-                    Box::new(ask_alone(topics::Rare(topic), about, hear))
-                } else {
-                    Box::new(ask_alone(topics::Topic(topic), about, hear))
+                let about = about.as_ref().map(|about| &about.0);
+                let job = match topics::Glance::of(topic) {
+                    Some(glance) => ask_alone(glance, about, hear),
+                    None => ask_alone(topics::Topic(topic.to_string()), about, hear),
                 };
                 move || drop(job)
             },
@@ -132,7 +131,11 @@ pub fn Topic(props: &TopicProps) -> Html {
         _ => Html::default(),
     };
     let is_of_plan = matches!(&*known, Known::Answer(_, asked) if *asked == about);
-    let class = classes!("advice", (*is_working && !is_of_plan).then_some("stale"));
+    let class = classes!(
+        "advice",
+        (*is_working && !is_of_plan).then_some("stale"),
+        is_awaited.borrow().then_some("is-awaited")
+    );
     // Another element where something stands above it: one that is there already would move.
     let is_first = matches!(*known, Known::Nothing);
     let state = html! { <p key={is_first.to_string()} class="state" role="status">{ said }</p> };

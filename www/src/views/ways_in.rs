@@ -13,8 +13,7 @@ use crate::state::{Action, Notice, Offer, example};
 pub fn ways_in(page: Page<'_>) -> Html {
     let plan = page.model.plan();
     let is_empty = plan.hosts.is_empty() && plan.vms.is_empty();
-    // Also while something is tried out in it: nothing below may move then.
-    let is_example = !page.model.is_shared() && plan.name == example::plan().name;
+    let is_example = !page.model.is_shared() && example::is_in(plan);
     if !is_empty && !is_example {
         return Html::default();
     }

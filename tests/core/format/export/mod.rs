@@ -272,9 +272,10 @@ fn names_are_no_cells_and_no_elements() {
     );
 }
 
-const CHARTS: [&str; 10] = [
+const CHARTS: [&str; 11] = [
     "hosts",
     "levels",
+    "pairs",
     "times",
     "migration",
     "night",

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use headroom::model::Plan;
 
 use super::{Heard, Running, Worker};
-use crate::ask::{Ask, Plans, Questions};
+use crate::ask::{Ask, Module, Plans};
 
 /// As many workers as there are processors for, but two at least, so that a short question need not wait for a long
 /// one, and not many: each takes memory.
@@ -41,9 +41,9 @@ thread_local! {
     static FOR_FILES: RefCell<Workers> = RefCell::default();
 }
 
-/// Workers that answer questions of this list.
-fn workers_for<List: Questions, T>(work: impl FnOnce(&mut Workers) -> T) -> T {
-    if List::ARE_ABOUT_FILES {
+/// The workers that have this module.
+fn workers_for<M: Module, T>(work: impl FnOnce(&mut Workers) -> T) -> T {
+    if M::READS_FILES {
         FOR_FILES.with_borrow_mut(work)
     } else {
         FOR_PLANS.with_borrow_mut(work)
@@ -68,34 +68,34 @@ impl Workers {
 }
 
 /// Gives workers to those that wait.
-fn go_on<List: Questions>() {
-    while let Some((begin, idle)) = workers_for::<List, _>(Workers::next) {
-        begin(idle.unwrap_or_else(|| Worker::<List>::start().0));
+fn go_on<M: Module>() {
+    while let Some((begin, idle)) = workers_for::<M, _>(Workers::next) {
+        begin(idle.unwrap_or_else(|| Worker::<M>::start().0));
     }
 }
 
 /// A worker for one question. When this is dropped the worker takes the next one, or ends if it is busy.
-struct Lent<List: Questions>(Worker<List>);
+struct Lent<M: Module>(Worker<M>);
 
-impl<List: Questions> Drop for Lent<List> {
+impl<M: Module> Drop for Lent<M> {
     fn drop(&mut self) {
         let running = &self.0.0;
         let is_free = running.is_free();
-        workers_for::<List, _>(|workers| {
+        workers_for::<M, _>(|workers| {
             workers.busy -= 1;
             workers.idle.extend(is_free.then(|| running.clone()));
         });
-        go_on::<List>();
+        go_on::<M>();
     }
 }
 
 /// A question that takes longer; when this is dropped nobody wants the answer any more.
-pub struct Alone<List: Questions = Plans> {
+pub struct Alone<M: Module = Plans> {
     turn: Turn,
-    lent: Rc<RefCell<Option<Lent<List>>>>,
+    lent: Rc<RefCell<Option<Lent<M>>>>,
 }
 
-impl<List: Questions> Drop for Alone<List> {
+impl<M: Module> Drop for Alone<M> {
     fn drop(&mut self) {
         drop(self.turn.0.take());
         drop(self.lent.take());
@@ -107,7 +107,7 @@ pub fn ask_alone<Q: Ask>(
     question: Q,
     about: Option<&Rc<Plan>>,
     hear: impl Fn(Heard<Q::Answer>) + 'static,
-) -> Alone<Q::List> {
+) -> Alone<Q::Module> {
     let lent = Rc::new(RefCell::new(None));
     let (ended, about) = (lent.clone(), about.cloned());
     let begin = move |running| {
@@ -121,8 +121,8 @@ pub fn ask_alone<Q: Ask>(
         });
     };
     let turn = Turn(Rc::new(RefCell::new(Some(Box::new(begin)))));
-    workers_for::<Q::List, _>(|workers| workers.waiting.push_back(turn.clone()));
-    go_on::<Q::List>();
+    workers_for::<Q::Module, _>(|workers| workers.waiting.push_back(turn.clone()));
+    go_on::<Q::Module>();
     Alone { turn, lent }
 }
 
@@ -150,7 +150,7 @@ pub fn ask_aside<Q: Ask>(
 pub fn ask_each<Q: Ask>(
     questions: impl Iterator<Item = (usize, Q, Rc<Plan>)>,
     hear: impl Fn(usize, Option<Q::Answer>) + 'static,
-) -> Vec<Alone<Q::List>> {
+) -> Vec<Alone<Q::Module>> {
     let hear = Rc::new(hear);
     let asked = questions.map(|(number, question, plan)| {
         let hear = hear.clone();

@@ -21,7 +21,7 @@ const FITS: usize = 4;
 const PAGE: usize = 50;
 
 /// Rows that are shown of what is to be printed.
-const FIRST: usize = 10;
+const FIRST: usize = 8;
 
 /// How much is shown of a view for paper.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,0 +1,230 @@
+//! Which two hosts must not fail together? Each loss of one host and of two, as a matrix.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+use super::blocks::{Cell, Table};
+use super::levels::{before_any_failure, sentence};
+use super::words::{memory, vms_of};
+use crate::assess::Answers;
+use crate::base::Status;
+use crate::base::sorting::sort_by_key;
+use crate::chart::FULL;
+use crate::chart::drawing::{Drawing, Row, Tone, legend};
+use crate::cluster::{Cluster, Host, HostIndex};
+use crate::settings::Effort;
+use crate::survival::{Cause, Footing, Situation, failing_set};
+
+/// Hosts whose pairs are looked at one by one: twice as many have four times as many.
+pub const MOST_HOSTS: u64 = 128;
+
+const TITLE: &str = "Each host, and each two";
+
+/// A row for each host in service, with a loss for itself and each host before it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Matrix {
+    /// What is wrong before anything fails: then no loss is told apart from it, and there are no rows.
+    pub already: Option<String>,
+    /// The hosts: name, and number in the plan, the first being 1.
+    pub hosts: Vec<(String, u32)>,
+    /// The losses: host 1; host 2 with 1, host 2; host 3 with 1, with 2, host 3; … A row of another part is empty.
+    pub rows: Vec<Vec<PairLoss>>,
+    /// Rows beside each other whose hosts share a fault domain or a site, and not all do.
+    pub places: Vec<Range<usize>>,
+}
+
+/// What a loss does.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct PairLoss {
+    /// Whether everything restarts.
+    pub status: Status,
+    /// Memory of the VMs that find no host, in KiB.
+    pub missing: i64,
+    /// What becomes of the VMs.
+    pub sentence: String,
+}
+
+impl Matrix {
+    /// The matrix of the tested placement, with those of its rows that are asked for, from 0.
+    pub fn of(answers: &Answers, is_asked: &dyn Fn(usize) -> bool) -> Matrix {
+        let (cluster, situation) = (&answers.cluster, answers.situation());
+        let mut levels = answers.levels.iter().filter(|level| level.failures > 0);
+        if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
+            return Matrix {
+                already: Some(sentence(answers, level)),
+                ..Matrix::default()
+            };
+        }
+        let hosts: Vec<_> = cluster.hosts_in_service().collect();
+        let rows = hosts.iter().enumerate().map(|(at, host)| {
+            let before = hosts.iter().take(at).map(|other| vec![*other, *host]);
+            let all = before.chain([vec![*host]]).filter(|_| is_asked(at));
+            all.map(|lost| lose(answers, &situation, lost)).collect()
+        });
+        let named = |host: &HostIndex| (cluster.host_name(*host), host.0 + 1);
+        Matrix {
+            already: None,
+            hosts: hosts.iter().map(named).collect(),
+            rows: rows.collect(),
+            places: places(cluster, &hosts),
+        }
+    }
+
+    /// With the rows of another part.
+    #[must_use]
+    pub fn joined(mut self, other: Matrix) -> Matrix {
+        for (row, other) in self.rows.iter_mut().zip(other.rows) {
+            row.extend(other);
+        }
+        self
+    }
+
+    /// The loss of two hosts, by their rows; of one, if they are the same.
+    pub fn loss(&self, one: usize, other: usize) -> Option<&PairLoss> {
+        self.rows.get(one.max(other))?.get(one.min(other))
+    }
+
+    /// What is lost, by rows: names and numbers.
+    pub fn lost(&self, one: usize, other: usize) -> Vec<&(String, u32)> {
+        let mut rows = vec![one.min(other), one.max(other)];
+        rows.dedup();
+        rows.into_iter()
+            .filter_map(|row| self.hosts.get(row))
+            .collect()
+    }
+
+    /// The worst losses that leave VMs without a host, as rows.
+    pub fn worst(&self, most: usize) -> Vec<(usize, usize)> {
+        let rows = (0..self.hosts.len()).flat_map(|high| (0..=high).map(move |low| (low, high)));
+        let missing =
+            |(low, high): &(usize, usize)| self.loss(*low, *high).map_or(0, |loss| loss.missing);
+        let mut worst: Vec<(usize, usize)> = rows.filter(|pair| missing(pair) > 0).collect();
+        sort_by_key(&mut worst, |pair| std::cmp::Reverse(missing(pair)));
+        worst.truncate(most);
+        worst
+    }
+
+    /// The names of what is lost, by rows: `hv10 + hv11`.
+    pub fn names(&self, one: usize, other: usize) -> String {
+        let lost = self.lost(one, other).into_iter();
+        let names: Vec<&str> = lost.map(|(name, _)| name.as_str()).collect();
+        names.join(" + ")
+    }
+
+    /// What the tones of the cells mean.
+    pub fn legend() -> Vec<(Tone, String)> {
+        legend([
+            (Tone::Good, "survived"),
+            (Tone::Open, "not proved"),
+            (Tone::Bad, "fails"),
+        ])
+    }
+
+    /// Every loss as a row.
+    pub fn table(&self) -> Table {
+        let rows = self.rows.iter().enumerate().flat_map(|(high, losses)| {
+            losses.iter().enumerate().map(move |(low, loss)| {
+                let lost = Cell::toned(self.names(low, high), loss.status);
+                vec![lost, Cell::from(loss.sentence.clone())]
+            })
+        });
+        Table::new(TITLE, ["Lost", "What happens"], rows)
+    }
+
+    /// The chart: a row for each host, and in it a cell for each host, in the same order.
+    pub fn drawing(&self) -> Drawing {
+        const HEIGHT: f64 = 14.0;
+        let each = FULL / self.hosts.len().max(1) as f64;
+        let row = |(at, (name, _)): (usize, &(String, u32))| {
+            let mut row = Row::new(name, "", HEIGHT);
+            for other in 0..self.hosts.len() {
+                if let Some(loss) = self.loss(at, other) {
+                    let title = format!("{}: {}", self.names(at, other), loss.sentence);
+                    row.bar(loss.tone(), other as f64 * each, each * 0.9, title);
+                }
+            }
+            row
+        };
+        let usual = "On the diagonal each host alone, elsewhere two at once: columns are in the order of the rows.";
+        Drawing {
+            title: TITLE.to_owned(),
+            caption: self.already.as_deref().unwrap_or(usual).to_owned(),
+            rows: self.hosts.iter().enumerate().map(row).collect(),
+            legend: Matrix::legend(),
+        }
+    }
+}
+
+impl PairLoss {
+    /// What its cell stands for.
+    pub fn tone(&self) -> Tone {
+        match self.status {
+            Status::Ok => Tone::Good,
+            Status::Unknown | Status::Tight => Tone::Open,
+            Status::Broken => Tone::Bad,
+        }
+    }
+}
+
+fn lose(answers: &Answers, situation: &Situation, lost: Vec<HostIndex>) -> PairLoss {
+    let standing = answers.ground.may_fail(&[], &lost);
+    if standing.footing() == Footing::Lost {
+        let what = match standing.cause() {
+            Some(Cause::Data) => "data",
+            _ => "votes",
+        };
+        return PairLoss {
+            status: Status::Broken,
+            missing: i64::MAX,
+            sentence: format!("the cluster may lose its {what}, and stop"),
+        };
+    }
+    let Some(set) = failing_set(situation, lost, Effort::INTERACTIVE) else {
+        let (status, sentence) = match standing.footing() {
+            Footing::Kept => (Status::Ok, "every VM restarts"),
+            _ => (
+                Status::Unknown,
+                "there is room for every VM, but it is open whether the cluster goes on",
+            ),
+        };
+        return PairLoss {
+            status,
+            missing: 0,
+            sentence: sentence.to_owned(),
+        };
+    };
+    let left = vms_of(&answers.cluster, &set.left_over, false);
+    let (status, certainty) = match set.reason {
+        Some(_) => (Status::Broken, "find no host"),
+        None => (Status::Unknown, "found no host yet, which is no proof"),
+    };
+    let weight = memory(set.left_over_memory);
+    PairLoss {
+        status,
+        missing: set.left_over_memory,
+        sentence: format!("VMs that {certainty}: {left}, {weight} in all"),
+    }
+}
+
+fn places(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<Range<usize>> {
+    let runs = |of: fn(&Host) -> HostIndex| {
+        let place = |host: &HostIndex| of(&cluster.hosts[host.position()]);
+        let mut next = 0;
+        let runs = hosts.chunk_by(|one, other| place(one) == place(other));
+        let runs = runs.map(|run| {
+            let first = next;
+            next += run.len();
+            first..next
+        });
+        let is_some = |run: &Range<usize>| run.len() > 1 && run.len() < hosts.len();
+        runs.filter(is_some).collect::<Vec<_>>()
+    };
+    let mut places = runs(|host| host.fault_domain);
+    for site in runs(|host| host.site) {
+        if !places.contains(&site) {
+            places.push(site);
+        }
+    }
+    places
+}

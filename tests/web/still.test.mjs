@@ -1,0 +1,73 @@
+// Does everything stay where it is: while the page loads, while somebody types, while hosts fail?
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { appStarted, launchBrowser, openPage, openPlan, openView, servePage, settled } from './harness.mjs';
+
+/** A browser that notes what moves: also right after a key or a click, which browsers forgive. */
+async function watching(t, width) {
+  const context = await launchBrowser(t, { viewport: { width, height: 900 } });
+  await context.addInitScript(() => {
+    globalThis.moved = [];
+    new PerformanceObserver((list) => {
+      for (const { value, sources } of list.getEntries()) {
+        const what = sources.map(({ node }) => (node?.outerHTML ?? node?.parentElement?.outerHTML ?? '').slice(0, 80));
+        globalThis.moved.push({ value, what });
+      }
+    }).observe({ type: 'layout-shift', buffered: true });
+  });
+  return context;
+}
+
+/** What has moved since it was last asked, when all answers are there. */
+async function moved(page) {
+  await page.waitForTimeout(500);
+  await page.locator('.strip.pending').waitFor({ state: 'detached' });
+  await settled(page);
+  await page.waitForTimeout(200);
+  return page.evaluate(() => globalThis.moved.splice(0));
+}
+
+for (const width of [1440, 390]) {
+  test(`at ${width} pixels nothing moves while a view is loaded`, async (t) => {
+    const [served, context] = [await servePage(t), await watching(t, width)];
+    const page = await context.newPage();
+    const found = {};
+    const views = ['', 'plan', 'hosts', 'hosts&failed=10,11', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth', 'readiness', 'rules', 'short'];
+    for (const view of views) {
+      await page.goto('about:blank');
+      await page.goto(`${served.url}#/${view}`);
+      await appStarted(page);
+      const shifts = await moved(page);
+      if (shifts.length > 0) found[view] = shifts;
+    }
+    assert.equal(JSON.stringify(found, null, 1), '{}');
+  });
+
+  test(`at ${width} pixels nothing moves while somebody types, or lets hosts fail`, async (t) => {
+    const { page, problems } = await openPage(await watching(t, width), await servePage(t));
+    const found = {};
+    const still = async (what, where, work) => {
+      await where.scrollIntoViewIfNeeded();
+      await where.focus();
+      await moved(page);
+      await work();
+      const shifts = await moved(page);
+      if (shifts.length > 0) found[what] = shifts;
+    };
+    const typed = (what, input, text) => still(what, input, async () => {
+      await input.press('Control+a');
+      await page.keyboard.type(text, { delay: 60 });
+    });
+    await typed('the name', page.getByLabel('Name of the plan'), 'Mine');
+    await openView(page, 'Hosts');
+    for (const [turn, number] of [10, 11, 10, 11].entries()) {
+      const host = page.locator(`[data-host="${number}"]`);
+      await still(`click ${turn + 1} on a host`, host, () => host.click());
+    }
+    await openPlan(page);
+    await typed('the number of failures', page.getByRole('textbox', { name: 'Failures to tolerate' }), '2');
+    await typed('a size of hosts', page.locator('#host-0-hosts---memoryMib'), '128');
+    assert.equal(JSON.stringify(found, null, 1), '{}');
+    assert.deepEqual(problems, []);
+  });
+}
