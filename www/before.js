@@ -16,16 +16,23 @@
   // Whoever has a plan, opens a link or another view does not see the example first.
   if (kept('headroom.plan.v1') !== null || location.hash.length > 1) root.dataset.opening = '';
 
-  // The module, compiled by a worker; nothing where that fails.
-  globalThis.compiled = new Promise((resolve) => {
-    try {
-      const loader = new Worker('./load.js', { type: 'module' });
-      loader.onmessage = ({ data }) => resolve(data);
-      loader.onerror = () => resolve(null);
-    } catch {
-      resolve(null);
-    }
-  });
+  // A worker compiles the module beside the first paint; nothing where that fails. From a distant server its script
+  // would cost a round trip before the module even sets out: then that is asked for at once, and `main.js` compiles it.
+  const [{ requestStart, responseEnd } = {}] = performance.getEntriesByType('navigation');
+  if ((responseEnd || performance.now()) - requestStart > 150) {
+    const link = Object.assign(document.createElement('link'), { rel: 'preload', as: 'fetch', crossOrigin: '', fetchPriority: 'low' });
+    document.head.append(Object.assign(link, { href: './headroom_bg.wasm' }));
+  } else {
+    globalThis.compiled = new Promise((resolve) => {
+      try {
+        const loader = new Worker('./load.js', { type: 'module' });
+        loader.onmessage = ({ data }) => resolve(data);
+        loader.onerror = () => resolve(null);
+      } catch {
+        resolve(null);
+      }
+    });
+  }
 
   // How long a slow connection may take before something is said, in milliseconds.
   const PATIENCE = 20_000;

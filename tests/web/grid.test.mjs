@@ -6,6 +6,31 @@ import { plain } from './js-plans.mjs';
 
 const focused = (page) => page.evaluate(() => document.activeElement.id || document.activeElement.getAttribute('aria-label'));
 
+test('a list that flies shows the rows that are there, and they can be edited when it rests', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const vms = Array.from({ length: 2_000 }, (_, at) => ({ name: `vm-${at}-x`, memoryMib: 1024, vcpus: 1 }));
+  const plan = { format: 'headroom-plan', version: 1, name: 'Long', platform: 'proxmox-ve', hosts: [{ name: 'host1', count: 8, memoryMib: 524_288, cores: 96 }], vms };
+  await page.locator('input[type=file]').setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
+  await page.locator('.strip').getByText(/of 8 hosts/).first().waitFor();
+  await openPlan(page);
+  const list = page.locator('.rows.is-long');
+  const hasFlown = await list.evaluate(async (rows) => {
+    let flown = false;
+    for (let step = 1; step <= 30; step += 1) {
+      rows.scrollTop = step * 1_600;
+      await new Promise((next) => requestAnimationFrame(() => setTimeout(next)));
+      flown ||= rows.classList.contains('flies');
+    }
+    return flown;
+  });
+  assert.ok(hasFlown);
+  const input = page.locator('#vm-1500-vms---name');
+  assert.equal(await input.inputValue(), 'vm-1500-x');
+  const [row, around] = [await input.boundingBox(), await list.boundingBox()];
+  assert.ok(Math.abs(row.y - around.y) < 32, `${row.y - around.y} pixels from the top`);
+  assert.deepEqual(problems, []);
+});
+
 test('all rows are one stop of the Tab key, and keys lead from cell to cell', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openPlan(page);

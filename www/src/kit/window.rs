@@ -2,9 +2,12 @@
 //!
 //! The others are empty room of about their height, so that the list scrolls as if all were there. Rows that
 //! come into sight are drawn in brief, and whole as soon as the list stands still: inputs take a browser four
-//! times as long as texts.
+//! times as long as texts. While the list flies, by more than its height at a time, nothing that is drawn would be seen
+//! twice: then only the rows in sight are there, and keep their elements for other texts.
 
+use std::cell::Cell;
 use std::ops::Range;
+use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use web_sys::HtmlElement;
@@ -32,6 +35,8 @@ pub struct Window {
     sight: UseStateHandle<Sight>,
     /// The rows that are drawn whole, if they are drawn.
     whole: UseStateHandle<Range<usize>>,
+    /// The first row that was in sight when the list was last scrolled.
+    last_seen: Rc<Cell<usize>>,
 }
 
 /// What of a list is in sight.
@@ -41,6 +46,8 @@ struct Sight {
     first: usize,
     /// How many rows there is room for.
     room: usize,
+    /// Whether the list is scrolled by more than its height at a time.
+    flies: bool,
 }
 
 /// The part of a list with this many rows that is drawn.
@@ -49,15 +56,25 @@ pub fn use_window(length: usize) -> Window {
     let sight = use_state(|| Sight {
         first: 0,
         room: TALL,
+        flies: false,
     });
     let whole = use_state(|| 0..sight.drawn());
     {
-        let (drawn, whole) = (sight.rows(length), whole.clone());
-        let next = grown(&whole, &drawn, sight.first);
-        use_effect_with((drawn, next), move |(_, next)| {
-            let timer = next
-                .clone()
-                .map(|next| Timeout::new(REST, move || whole.set(next)));
+        let (now, sight, whole) = (*sight, sight.setter(), whole.clone());
+        let at_rest = Sight {
+            flies: false,
+            ..now
+        };
+        let next = grown(&whole, &at_rest.rows(length), now.first);
+        use_effect_with((now.rows(length), next), move |(_, next)| {
+            let timer = next.clone().map(|next| {
+                Timeout::new(REST, move || {
+                    if now.flies {
+                        sight.set(at_rest);
+                    }
+                    whole.set(next);
+                })
+            });
             move || drop(timer)
         });
     }
@@ -65,6 +82,7 @@ pub fn use_window(length: usize) -> Window {
         length,
         sight,
         whole,
+        last_seen: use_memo((), |()| Cell::new(0)),
     }
 }
 
@@ -76,6 +94,9 @@ impl Sight {
 
     /// The rows that are drawn of a list with this many.
     fn rows(self, length: usize) -> Range<usize> {
+        if self.flies {
+            return self.first.min(length)..(self.first + self.room + 1).min(length);
+        }
         let last = length.saturating_sub(self.drawn()).next_multiple_of(BLOCK);
         let first = first_drawn(self.first).min(last);
         first..(first + self.drawn()).min(length)
@@ -93,6 +114,16 @@ impl Window {
         self.length > MOST_IN_PAGE
     }
 
+    /// The place of a row among those in sight while the list flies; `None`: it does not.
+    pub fn slot(&self, row: usize) -> Option<usize> {
+        self.flies().then(|| row - self.rows().start)
+    }
+
+    /// Whether the list is scrolled by more than its height at a time.
+    pub fn flies(&self) -> bool {
+        self.sight.flies
+    }
+
     /// Whether this row is drawn with everything that is in it, not in brief.
     pub fn is_whole(&self, row: usize) -> bool {
         !self.scrolls() || self.whole.contains(&row)
@@ -102,6 +133,7 @@ impl Window {
     pub fn show(&self, row: usize) {
         let sight = Sight {
             first: row,
+            flies: false,
             ..*self.sight
         };
         self.whole.set(first_drawn(row)..row + sight.drawn());
@@ -117,10 +149,12 @@ impl Window {
     /// Draws what is in sight of the list, as high as that is.
     pub fn follow(&self, list: &HtmlElement) {
         let drawn = self.rows();
-        let now = Sight {
-            first: first_in_sight(list, &drawn),
-            room: (f64::from(list.client_height()) / HEIGHT).ceil() as usize,
-        };
+        let first = first_in_sight(list, &drawn);
+        let room = (f64::from(list.client_height()) / HEIGHT).ceil() as usize;
+        // Whole rows stay: one of them may have the focus, and be what was scrolled to.
+        let is_whole = first < self.whole.end && self.whole.start <= first + room;
+        let flies = first.abs_diff(self.last_seen.replace(first)) > room && !is_whole;
+        let now = Sight { first, room, flies };
         if now.rows(self.length) != drawn {
             self.sight.set(now);
         }
@@ -198,12 +232,17 @@ mod tests {
 
     const LOW: usize = 9;
 
+    fn at_rest(first: usize, room: usize) -> Sight {
+        let flies = false;
+        Sight { first, room, flies }
+    }
+
     #[test]
     fn all_drawn_rows_are_whole_after_some_steps_and_those_in_sight_after_one() {
         for (length, room) in [(5, LOW), (63, TALL), (8_000, LOW), (8_000, TALL)] {
             for before in [0..60, 300..360, 7_950..8_010] {
                 for first in (0..length + 100).step_by(7) {
-                    let sight = Sight { first, room };
+                    let sight = at_rest(first, room);
                     let drawn = sight.rows(length);
                     let mut whole = before.clone();
                     let mut steps = 0;
@@ -224,7 +263,7 @@ mod tests {
 
     #[test]
     fn what_is_in_sight_is_drawn_and_little_else() {
-        let rows = |first, room, length| Sight { first, room }.rows(length);
+        let rows = |first, room, length| at_rest(first, room).rows(length);
         assert_eq!(rows(0, TALL, 7), 0..7);
         assert_eq!(rows(0, LOW, 8_000), 0..30);
         assert_eq!(rows(65, LOW, 8_000), 50..80);

@@ -80,7 +80,9 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     };
     let row = |position: usize| {
         let at = found[position];
-        if window.is_whole(position) {
+        if let Some(slot) = window.slot(position) {
+            html! { <BriefRow key={format!("slot {slot}")} {groups} {at} inputs={inputs.clone()} /> }
+        } else if window.is_whole(position) {
             html! { <GroupRow key={at} {groups} {at} inputs={inputs.clone()} /> }
         } else {
             html! { <BriefRow key={at} {groups} {at} inputs={inputs.clone()} /> }
@@ -107,7 +109,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
             if !found.is_empty() {
                 { heads(groups, &inputs.dispatch) }
             }
-            <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"))} onscroll={window.onscroll()}
+            <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"), window.flies().then_some("flies"))} onscroll={window.onscroll()}
                 onkeydown={|event: KeyboardEvent| grid::follow_key(&event)}
                 onfocusin={|event: FocusEvent| grid::enter(&event)}>
                 { window.draw(row) }
