@@ -183,7 +183,7 @@ struct Version {
 #[derive(Debug, Clone)]
 enum Content {
     Opened(Value),
-    Stored(Plan),
+    Stored(Box<Plan>),
 }
 
 impl Default for Content {
@@ -200,7 +200,7 @@ impl Content {
             Content::Stored(mut before) => {
                 leave_out_common(&mut before.hosts, &mut after.hosts);
                 leave_out_common(&mut before.vms, &mut after.vms);
-                [before, after].map(|plan| document::to_value(&plan))
+                [*before, after].map(|plan| document::to_value(&plan))
             }
         };
         // It follows from what the rows say.
@@ -269,7 +269,7 @@ impl Shared {
     /// What has to be said of the changes when this plan is stored.
     pub fn note(&mut self, plan: &Plan, now: u64) -> String {
         let Version { content, changes } = &mut self.known;
-        let known = std::mem::replace(content, Content::Stored(plan.clone()));
+        let known = std::mem::replace(content, Content::Stored(Box::new(plan.clone())));
         let [before, after] = known.beside(plan.clone());
         changes.note(&before, &after, &self.tab, now);
         serde_json::to_string(changes).unwrap_or_default()
@@ -295,7 +295,7 @@ impl Shared {
             conflict: joining.conflict,
             plan: Rc::new(document::from_value(document).ok()?),
         };
-        self.known.content = Content::Stored(Plan::clone(&joined.plan));
+        self.known.content = Content::Stored(Box::new(Plan::clone(&joined.plan)));
         self.known.changes.join(their_changes);
         Some(joined)
     }

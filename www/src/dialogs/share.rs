@@ -30,12 +30,14 @@ pub fn Share(props: &AboutPlan) -> Html {
     // The link without names, and the one of the whole plan; empty until they are written.
     let (short, whole) = (use_state(String::new), use_state(String::new));
     let has_failed = use_state(|| false);
+    let is_simulated = use_state(|| false);
     let with_names = use_state(|| false);
     let copied = use_state(|| Copied::NotYet);
     {
         let (plan, links) = (props.plan.clone(), [short.setter(), whole.setter()]);
-        let has_failed = has_failed.setter();
+        let (has_failed, is_simulated) = (has_failed.setter(), is_simulated.setter());
         use_effect_with((), move |()| {
+            is_simulated.set(!address::look().failed.is_empty());
             for (with_names, link) in [false, true].into_iter().zip(links) {
                 let has_failed = has_failed.clone();
                 worker::ask(ToLink { with_names }, Some(&plan), move |text| match text {
@@ -84,7 +86,7 @@ pub fn Share(props: &AboutPlan) -> Html {
             </p>
             { choice(false, "Sizes, rules and settings, without names", &short) }
             { choice(true, "Everything, with names and where VMs run", &whole) }
-            if !address::look().failed.is_empty() {
+            if *is_simulated {
                 <p class="soft">{ "The hosts that you let fail are in the second link only: the first does not say which VMs they run." }</p>
             }
             <p class="soft">{ advice(link.len()) }</p>
