@@ -291,7 +291,7 @@ fn changes_of_rows_are_found_between_equal_ones() {
         plan
     };
     let check = |before: &[&str], after: &[&str], expect: &[&str]| {
-        let known = Content::Stored(plan(before));
+        let known = Content::Stored(Box::new(plan(before)));
         let [before, after] = known.beside(plan(after));
         let mut changed = Vec::new();
         differences("", &before, &after, &mut changed);
