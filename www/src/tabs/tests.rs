@@ -286,7 +286,7 @@ fn changes_of_rows_are_found_between_equal_ones() {
         let mut plan = begin();
         plan.vms = names
             .iter()
-            .map(|name| VmGroup::new(*name, Memory::from_gib(8), 1))
+            .map(|name| VmGroup::new(name, Memory::from_gib(8), 1))
             .collect();
         plan
     };
