@@ -139,13 +139,19 @@ pub fn Topic(props: &TopicProps) -> Html {
     // Another element where something stands above it: one that is there already would move.
     let is_first = matches!(*known, Known::Nothing);
     let state = html! { <p key={is_first.to_string()} class="state" role="status">{ said }</p> };
+    // A list that arrives line by line is another one each time: nothing of the shorter one moves.
+    let key = match &*known {
+        Known::Answer(part, _) if *is_awaited.borrow() => format!("{:p}", part.0),
+        Known::Nothing => "awaited".to_owned(),
+        _ => "whole".to_owned(),
+    };
     match props.part {
-        Part::Sentence => return html! { <div {class}>{ shown }{ state }</div> },
+        Part::Sentence => return html! { <div {key} {class}>{ shown }{ state }</div> },
         // It keeps its height, whatever is in it.
         Part::Actions => {
             let class = classes!(class, "list");
             return html! {
-                <div {class} role="group" aria-label="What to do" tabindex="0">{ shown }{ state }</div>
+                <div {key} {class} role="group" aria-label="What to do" tabindex="0">{ shown }{ state }</div>
             };
         }
         Part::Whole | Part::Picture => {}
@@ -158,7 +164,7 @@ pub fn Topic(props: &TopicProps) -> Html {
                 }
                 <p class="state soft" role="status">{ said }</p>
             </div>
-            <div {class}>{ shown }</div>
+            <div {key} {class}>{ shown }</div>
         </section>
     }
 }
