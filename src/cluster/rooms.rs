@@ -171,6 +171,7 @@ impl<'a> Rooms<'a> {
     }
 
     /// Puts `count` units with this claim on a host.
+    #[inline]
     pub fn put(&mut self, claim: &Claim, host: HostIndex, count: u32) {
         self.free[host] -= claim.demand.times(count);
         if self.words > 0 {

@@ -91,6 +91,7 @@ impl Size {
     }
 
     /// How often this fits into `room`, at most `most` times. Nothing fits without end.
+    #[inline]
     pub fn times_in(&self, room: &Size, most: u32) -> u32 {
         let mut times = i64::from(most);
         for d in 0..Dimension::COUNT {
@@ -98,9 +99,9 @@ impl Size {
             if free < need.max(0) {
                 return 0;
             }
-            // Dividing takes longest, and most ask for a single one.
-            if need > 0 && times > 1 {
-                times = times.min(free / need);
+            // Dividing takes longest, and mostly all fit.
+            if need > 0 && need.saturating_mul(times) > free {
+                times = free / need;
             }
         }
         times.max(0) as u32

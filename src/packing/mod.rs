@@ -16,6 +16,7 @@ pub mod exact;
 mod fillings;
 pub mod fitting;
 pub(crate) mod halves;
+mod in_turn;
 mod knapsack;
 pub(crate) mod mix;
 pub(crate) mod patterns;
@@ -27,6 +28,7 @@ pub(crate) mod split;
 
 pub use assign::assign;
 pub(crate) use assign::{assign_units, by_kind, take};
+pub(crate) use in_turn::fit_in_turn;
 pub(crate) use split::pack_divided;
 
 use std::cmp::Ordering;
@@ -89,6 +91,9 @@ pub enum Order {
     WeightedLargest,
     /// The sum of the shares, weighted by how scarce each dimension is.
     WeightedSum,
+    /// As the largest share, but members of anti-affinity groups do not come first: where groups are small beside
+    /// the cluster, room for the largest units is scarcer than hosts for them.
+    Largest,
 }
 
 /// Which host a unit goes to, among those that take it.
@@ -153,13 +158,15 @@ impl Weights {
         };
         match order {
             Order::Memory => size[Dimension::Memory] as f64,
-            Order::WeightedLargest => shares(&self.scarce).into_iter().fold(0.0, f64::max),
+            Order::WeightedLargest | Order::Largest => {
+                shares(&self.scarce).into_iter().fold(0.0, f64::max)
+            }
             Order::WeightedSum => shares(&self.scarce).into_iter().sum(),
         }
     }
 
     /// The larger, the better the host.
-    #[inline]
+    #[inline(always)]
     fn score(&self, rule: Fit, need: &Size, free: &Size, capacity: &Size) -> f64 {
         let left = |d: usize| (free.0[d] - need.0[d]) as f64;
         let limited = &self.order[..usize::from(self.limited)];
@@ -185,7 +192,7 @@ impl Weights {
 /// The order in which kinds are taken, for each [`Order`].
 #[derive(Debug, Clone)]
 pub struct Ranks {
-    ranks: [Vec<u32>; 3],
+    ranks: [Vec<u32>; 4],
 }
 
 impl Ranks {
@@ -199,7 +206,7 @@ impl Ranks {
                     let measure = weights.measure(&claim.demand, order);
                     (
                         claim.allowed.is_none(),
-                        claim.exclusions.is_empty(),
+                        claim.exclusions.is_empty() || order == Order::Largest,
                         measure,
                         index,
                     )
@@ -217,12 +224,14 @@ impl Ranks {
             }
             ranks
         };
+        let weighted = rank(Order::WeightedLargest);
+        let largest = match cluster.exclusion_groups.len() {
+            0 => weighted.clone(),
+            _ => rank(Order::Largest),
+        };
+        let (memory, sum) = (rank(Order::Memory), rank(Order::WeightedSum));
         Ranks {
-            ranks: [
-                rank(Order::Memory),
-                rank(Order::WeightedLargest),
-                rank(Order::WeightedSum),
-            ],
+            ranks: [memory, weighted, sum, largest],
         }
     }
 

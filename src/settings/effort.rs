@@ -24,6 +24,8 @@ pub struct Effort {
     pub joint_steps: u64,
     /// Failures looked at even when every smaller number already fails somewhere.
     pub failures: u32,
+    /// Whether it is counted how many losses are not survived beyond those to tolerate: else one is enough.
+    pub counts: bool,
 }
 
 impl Effort {
@@ -38,11 +40,13 @@ impl Effort {
         states: 0,
         joint_steps: 2_000,
         failures: 1,
+        counts: true,
     };
 
     /// What says of each of many clusters how many failures it survives: all pairs of 64 hosts are 2,016.
     pub const BRIEF: Effort = Effort {
         sets: 4_000,
+        counts: false,
         ..Effort::INTERACTIVE
     };
 
@@ -57,6 +61,7 @@ impl Effort {
         states: 200_000,
         joint_steps: 2_000,
         failures: 1,
+        counts: true,
     };
 
     /// What a background job does: three failures at 64 hosts are 41,664 sets.
@@ -70,6 +75,7 @@ impl Effort {
         states: 6_000_000,
         joint_steps: 50_000,
         failures: 3,
+        counts: true,
     };
 
     /// What a background job does for a plan: as much of [`Effort::THOROUGH`] as its policy wants,
@@ -112,6 +118,7 @@ impl Effort {
             states: self.states.min(other.states),
             joint_steps: self.joint_steps.min(other.joint_steps),
             failures: self.failures.min(other.failures),
+            counts: self.counts && other.counts,
         }
     }
 

@@ -36,10 +36,11 @@ pub(super) fn fail_at_once(situation: &Situation, level: &mut Level, effort: Eff
     let sums = Sums::of(situation);
     let mut beginnings = Beginnings::of(situation);
     let is_sample = level.sets > effort.sets;
+    let counts = effort.counts || level.failures <= situation.cluster.failures;
     let mut searched = 0;
     for failed in sets.take(most.min(usize::MAX as u64) as usize) {
         let is_enough = level.tested - level.survived >= ENOUGH;
-        if is_sample && (is_enough || searched >= SEARCHED) {
+        if is_sample && (is_enough || searched >= SEARCHED) || !counts && level.failed > 0 {
             break;
         }
         let missing = sums.missing(&failed);

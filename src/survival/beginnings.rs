@@ -8,29 +8,64 @@
 //! Where the first restarts went decides what room they leave: much on few hosts, which the largest VMs need, or
 //! some on each, which suits VMs that may run on few hosts. So both are kept.
 
+use std::borrow::Cow;
+use std::cell::OnceCell;
+
 use crate::cluster::{HostIndex, Rooms};
-use crate::packing::{Fit, Lot, Need, Order, Packing, pack_all};
+use crate::packing::{Fit, Lot, Need, Order, Put, Weights, fit_in_turn, pack_all};
 use crate::survival::Situation;
 use crate::survival::rearrange::order_matters;
-use crate::survival::restart::restarting_lots;
 
-/// How the restarts of the last host are tried: from which state, and by which rule.
-const WAYS: [(Option<usize>, Fit); 5] = [
-    (Some(0), Fit::Best),
-    (Some(0), Fit::DotProduct),
-    (Some(1), Fit::Emptiest),
-    (Some(1), Fit::Best),
-    (None, Fit::Emptiest),
+/// How a loss is tried, what takes least first.
+const WAYS: [(Start, Rule); 9] = [
+    (Start::Chain(0), Rule::InTurn(1)),
+    (Start::Today, Rule::InTurn(1)),
+    (Start::Chain(0), Rule::InTurn(3)),
+    (Start::Chain(0), Rule::By(Fit::Best)),
+    (Start::Today, Rule::InTurn(3)),
+    (Start::Chain(0), Rule::By(Fit::DotProduct)),
+    (Start::Chain(1), Rule::By(Fit::Emptiest)),
+    (Start::Chain(1), Rule::By(Fit::Best)),
+    (Start::Today, Rule::By(Fit::Emptiest)),
 ];
+
+/// A way that has failed so often in a row waits for all others, and is first again once in `PAUSE` losses:
+/// similar questions have similar answers.
+const MISSES: u32 = 3;
+const PAUSE: u32 = 32;
+
+/// From which state VMs restart.
+#[derive(Clone, Copy)]
+enum Start {
+    /// Those of the last host, after the others as this chain has them.
+    Chain(usize),
+    /// Those of all hosts together: then no small VM of one takes the room that a large one of another needs.
+    Today,
+}
+
+/// Where they go.
+#[derive(Clone, Copy)]
+enum Rule {
+    /// To the emptiest of so many next hosts.
+    InTurn(usize),
+    By(Fit),
+}
 
 /// The states after the first losses of the set that was asked about last.
 pub(crate) struct Beginnings<'a> {
-    situation: &'a Situation<'a>,
+    today: Today<'a>,
     /// Whether that all restart is enough.
     applies: bool,
     chains: [Chain<'a>; 2],
-    /// The way that succeeded last: similar questions have similar answers.
-    latest: usize,
+    /// For each way, how many losses it has not survived since it last did.
+    misses: [u32; WAYS.len()],
+}
+
+/// What runs where before anything is lost.
+struct Today<'a> {
+    situation: &'a Situation<'a>,
+    /// What restarts from each host, the largest first: sorted once, when it is asked for.
+    sorted: Vec<OnceCell<Vec<Lot>>>,
 }
 
 /// The states after one loss more and more; restarts go by the first of the rules that finds room for all.
@@ -39,10 +74,10 @@ struct Chain<'a> {
     after: Vec<(HostIndex, Option<State<'a>>)>,
 }
 
-/// What runs where after some hosts were lost.
+/// What is left after some hosts were lost, and where the VMs of the last one went.
 struct State<'a> {
     rooms: Rooms<'a>,
-    restarting: Vec<Vec<Lot>>,
+    restarts: Vec<Put>,
 }
 
 impl<'a> Beginnings<'a> {
@@ -52,13 +87,16 @@ impl<'a> Beginnings<'a> {
             after: Vec::new(),
         };
         Beginnings {
-            situation,
+            today: Today {
+                situation,
+                sorted: vec![OnceCell::new(); situation.restarting.len()],
+            },
             applies: !order_matters(situation.cluster),
             chains: [
                 by([Fit::Best, Fit::DotProduct]),
                 by([Fit::Emptiest, Fit::Best]),
             ],
-            latest: 0,
+            misses: [0; WAYS.len()],
         }
     }
 
@@ -67,75 +105,109 @@ impl<'a> Beginnings<'a> {
         let Some((last, first)) = failed.split_last().filter(|_| self.applies) else {
             return false;
         };
-        let latest = self.latest;
-        let others = (0..WAYS.len()).filter(|way| *way != latest);
-        let found = std::iter::once(latest).chain(others).find(|way| {
-            let (Some(chain), rule) = WAYS[*way] else {
-                return self.survive_from_today(failed);
+        let is_first = |misses: u32| misses < MISSES || misses.is_multiple_of(PAUSE);
+        let are_first = self.misses.map(is_first);
+        let ways = |first: bool| (0..WAYS.len()).filter(move |way| are_first[*way] == first);
+        let today = &self.today;
+        let together = OnceCell::new();
+        let found = ways(true).chain(ways(false)).find(|way| {
+            let (start, rule) = WAYS[*way];
+            let (rooms, lots) = match start {
+                Start::Chain(chain) => {
+                    let chain = &mut self.chains[chain];
+                    chain.begin(today, first);
+                    let rooms = chain.rooms_without(today, *last);
+                    (rooms, chain.restarting(today, *last))
+                }
+                Start::Today => {
+                    let rooms = today.situation.after.obeyed.after_loss_of(failed);
+                    let lots = together.get_or_init(|| today.restarting_together(failed));
+                    (Some(rooms), Cow::Borrowed(lots.as_slice()))
+                }
             };
-            let chain = &mut self.chains[chain];
-            chain.begin(self.situation, first);
-            chain.lose(self.situation, *last, rule).is_some()
+            rooms.is_some_and(|rooms| rule.finds_room(rooms, &today.situation.weights, &lots))
         });
-        self.latest = found.filter(|way| *way < 4).unwrap_or(latest);
+        if let Some(found) = found {
+            for misses in &mut self.misses[..found] {
+                *misses = misses.wrapping_add(1);
+            }
+            self.misses[found] = 0;
+        }
         found.is_some()
     }
+}
 
-    fn survive_from_today(&self, failed: &[HostIndex]) -> bool {
-        let situation = self.situation;
-        let mut lots = restarting_lots(situation, failed);
-        situation.ranks.sort(Order::WeightedLargest, &mut lots);
-        let mut rooms = situation.after.obeyed.after_loss_of(failed);
-        let by = (Need::Restart, Fit::Emptiest);
-        pack_all(&mut rooms, &situation.weights, &lots, by).is_some()
+impl Rule {
+    fn finds_room(self, mut rooms: Rooms, weights: &Weights, lots: &[Lot]) -> bool {
+        let need = Need::Restart;
+        match self {
+            Rule::InTurn(choices) => fit_in_turn(&mut rooms, weights, lots, (need, choices)),
+            Rule::By(fit) => pack_all(&mut rooms, weights, lots, (need, fit)).is_some(),
+        }
+    }
+}
+
+impl Today<'_> {
+    fn restarting(&self, host: HostIndex) -> &[Lot] {
+        self.sorted[host].get_or_init(|| {
+            let mut lots = self.situation.restarting[host].clone();
+            self.situation.ranks.sort(Order::Largest, &mut lots);
+            lots
+        })
+    }
+
+    /// What restarts from all of these hosts, the largest first.
+    fn restarting_together(&self, failed: &[HostIndex]) -> Vec<Lot> {
+        let lots = failed.iter().flat_map(|host| self.restarting(*host));
+        let mut lots: Vec<Lot> = lots.copied().collect();
+        self.situation.ranks.sort(Order::Largest, &mut lots);
+        lots
     }
 }
 
 impl<'a> Chain<'a> {
     /// Goes on from what the last set and this one have in common.
-    fn begin(&mut self, situation: &'a Situation<'a>, first: &[HostIndex]) {
+    fn begin(&mut self, today: &Today<'a>, first: &[HostIndex]) {
         let known = self.after.iter().zip(first);
         let common = known.take_while(|(after, host)| after.0 == **host).count();
         self.after.truncate(common);
         for host in &first[common..] {
             let mut rules = self.rules.iter();
-            let lost = rules.find_map(|rule| self.lose(situation, *host, *rule));
-            let state = lost.map(|(rooms, packing)| {
-                let mut restarting = self.restarting(situation).to_vec();
-                for put in packing.puts {
-                    restarting[put.host].push(Lot {
-                        kind: put.kind,
-                        count: put.count,
-                    });
-                }
-                State { rooms, restarting }
-            });
+            let state = rules.find_map(|rule| self.lose(today, *host, *rule));
             self.after.push((*host, state));
         }
     }
 
-    fn restarting<'s>(&'s self, situation: &'s Situation<'a>) -> &'s [Vec<Lot>] {
-        match self.after.last() {
-            Some((_, Some(state))) => &state.restarting,
-            _ => &situation.restarting,
+    /// What a host carries by now, the largest first.
+    fn restarting<'t>(&self, today: &'t Today<'a>, host: HostIndex) -> Cow<'t, [Lot]> {
+        let mut lots = Cow::Borrowed(today.restarting(host));
+        let states = self.after.iter().flat_map(|(_, state)| state);
+        for put in states.flat_map(|state| &state.restarts) {
+            if put.host == host {
+                let (kind, count) = (put.kind, put.count);
+                lots.to_mut().push(Lot { kind, count });
+            }
         }
+        if let Cow::Owned(lots) = &mut lots {
+            today.situation.ranks.sort(Order::Largest, lots);
+        }
+        lots
     }
 
-    /// What is left of the rooms after one more loss, if a rule finds room for everything that restarts.
-    fn lose(
-        &self,
-        situation: &'a Situation<'a>,
-        host: HostIndex,
-        rule: Fit,
-    ) -> Option<(Rooms<'a>, Packing)> {
+    /// The rooms after one more loss; `None`: the ones before were not survived.
+    fn rooms_without(&self, today: &Today<'a>, host: HostIndex) -> Option<Rooms<'a>> {
         let before = match self.after.last() {
             Some((_, state)) => &state.as_ref()?.rooms,
-            None => &situation.after.obeyed,
+            None => &today.situation.after.obeyed,
         };
-        let mut lots = self.restarting(situation)[host].clone();
-        situation.ranks.sort(Order::WeightedLargest, &mut lots);
-        let mut rooms = before.after_loss_of(&[host]);
-        let packing = pack_all(&mut rooms, &situation.weights, &lots, (Need::Restart, rule))?;
-        Some((rooms, packing))
+        Some(before.after_loss_of(&[host]))
+    }
+
+    /// The state after one more loss, if a rule finds room for everything that restarts.
+    fn lose(&self, today: &Today<'a>, host: HostIndex, rule: Fit) -> Option<State<'a>> {
+        let mut rooms = self.rooms_without(today, host)?;
+        let (weights, lots) = (&today.situation.weights, self.restarting(today, host));
+        let restarts = pack_all(&mut rooms, weights, &lots, (Need::Restart, rule))?.puts;
+        Some(State { rooms, restarts })
     }
 }

@@ -20,3 +20,15 @@ fn of_very_many_losses_that_fail_all_are_counted() {
         assert!(level.worst.is_some_and(|worst| worst.reason.is_some()));
     }
 }
+
+/// A table of many clusters says how many failures are survived: one loss shows that it is not one more.
+#[test]
+fn briefly_only_losses_that_are_to_be_tolerated_are_counted() {
+    let vms: Vec<(u64, usize)> = (0..20).map(|host| (12, host)).collect();
+    let mut plan = plain(&[16; 20], &vms);
+    for (tolerate, failed) in [(1, 1), (2, 190)] {
+        plan.policy.tolerate = Some(tolerate);
+        let level = level(&answers(&plan).situation(), 2, Effort::BRIEF);
+        assert_eq!((level.verdict, level.failed), (Verdict::Fails, failed));
+    }
+}
