@@ -8,5 +8,5 @@ pub mod sorting;
 mod status;
 pub mod words;
 
-pub(crate) use interner::Interner;
+pub(crate) use interner::{Interner, Lookup};
 pub use status::Status;

@@ -46,15 +46,17 @@ impl Random {
 
 /// Reads changed texts, and says the most memory that one of them needed.
 ///
-/// `HEADROOM_FUZZ_CASES` says how many, `HEADROOM_FUZZ_ONLY` of which name alone.
+/// `HEADROOM_FUZZ_CASES` says how many, `HEADROOM_FUZZ_ONLY` of which name alone. Each number in
+/// `HEADROOM_FUZZ_SEED` has other cases, so that runs add up.
 pub fn check(name: &str, right: &[Vec<u8>], read: impl Fn(&mut Random, Vec<u8>)) {
     let only = std::env::var("HEADROOM_FUZZ_ONLY").ok();
     if only.is_some_and(|only| only != name) {
         return;
     }
-    let cases = std::env::var("HEADROOM_FUZZ_CASES").ok();
-    let cases: usize = cases.map_or(2_000, |text| text.parse().unwrap());
-    let mut random = Random(0x9e37_79b9_7f4a_7c15);
+    let number = |name| std::env::var(name).ok().map(|text| text.parse().unwrap());
+    let cases: usize = number("HEADROOM_FUZZ_CASES").unwrap_or(2_000);
+    let seed = number("HEADROOM_FUZZ_SEED").unwrap_or(0) as u64;
+    let mut random = Random(0x9e37_79b9_7f4a_7c15_u64.wrapping_mul(2 * seed + 1));
     let mut most = 0;
     for case in 0..cases {
         let mut bytes = right[case % right.len()].clone();

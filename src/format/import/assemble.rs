@@ -3,6 +3,7 @@
 //! The only step from records to a plan. What is left out is counted and said, what is assumed
 //! is said; nothing is invented.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::grouping::{grouped, renamed};
@@ -85,7 +86,8 @@ pub(super) fn assemble(
         return Err(refusal.clone());
     }
     let hosts = inventory.hosts.iter();
-    let elsewhere = hosts.map(|record| short_name(&record.host.name)).collect();
+    let elsewhere = LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
+    let elsewhere = |host: &str| BTreeSet::contains(&elsewhere, &short_name(host));
     join(&mut plan, &names, &selection, &elsewhere, &mut problems);
     let is_part = !are_present && plan.hosts.len() < inventory.hosts.len();
     if let Some(present) = present {
@@ -384,7 +386,7 @@ fn join(
     plan: &mut Plan,
     names: &HostNames,
     selection: &Selection<'_>,
-    elsewhere: &BTreeSet<String>,
+    elsewhere: &dyn Fn(&str) -> bool,
     problems: &mut Problems,
 ) {
     if plan.hosts.is_empty() {
@@ -411,7 +413,7 @@ fn join(
     for (host, (number, line)) in missing {
         let what = if names.are_several(&host) {
             "listed more than once"
-        } else if elsewhere.contains(&short_name(&host)) {
+        } else if elsewhere(&host) {
             "listed in another cluster"
         } else {
             "not listed"

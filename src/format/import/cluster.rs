@@ -7,7 +7,7 @@ use crate::model::Plan;
 use crate::units::shown;
 
 /// A cluster as one row names it; empty parts are not told.
-#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct ClusterName {
     pub(super) name: String,
     pub(super) datacenter: String,

@@ -19,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster::{Cluster, ClusterKind, ClusterName, Clusters};
 use super::inventory::{HostRecord, Inventory, Standing, VmRecord, short_name};
 use super::report::listed;
+use crate::base::{Interner, Lookup};
 use crate::format::code;
 use crate::model::Power;
 
@@ -183,7 +184,7 @@ fn note<K: Ord, T: Copy + PartialEq>(fits: &mut BTreeMap<K, Fit<T>>, key: K, thi
 struct Finder {
     found: Vec<Cluster>,
     /// The place of each named cluster among those found.
-    named: BTreeMap<ClusterName, u32>,
+    named: Lookup<ClusterName, u32>,
     /// What rows that tell less mean; `Several`: that is not clear.
     less_told: BTreeMap<ClusterName, Fit<u32>>,
     /// The place of each host that stands alone.
@@ -197,7 +198,7 @@ impl Finder {
     fn new(hosts: &[HostRecord], vms: &[VmRecord]) -> Finder {
         let mut finder = Finder {
             found: Vec::new(),
-            named: BTreeMap::new(),
+            named: Lookup::default(),
             less_told: BTreeMap::new(),
             alone: BTreeMap::new(),
             unnamed: None,
@@ -205,7 +206,8 @@ impl Finder {
         let said = hosts.iter().map(|host| &host.cluster);
         let said = said.chain(vms.iter().map(|vm| &vm.cluster));
         let mut names: BTreeMap<ClusterName, &ClusterName> = BTreeMap::new();
-        for name in said.filter(|said| !said.name.trim().is_empty()) {
+        let said = said.filter(|said| !said.name.trim().is_empty());
+        for name in said.collect::<Interner<_>>() {
             names.entry(name.folded()).or_insert(name);
         }
         let told = |name: &ClusterName| {
@@ -268,9 +270,10 @@ impl Finder {
     /// The cluster of each host.
     fn hosts(&mut self, hosts: &[HostRecord], vms: &[VmRecord]) -> Vec<u32> {
         let mut of_vms: BTreeMap<String, Fit<u32>> = BTreeMap::new();
-        for vm in vms {
-            let (cluster, host) = (self.named(&vm.cluster), vm.vm.current_hosts.first());
-            if let (Some(cluster), Some(host)) = (cluster, host) {
+        let said = vms.iter();
+        let said = said.map(|vm| (&vm.cluster, vm.vm.current_hosts.first()));
+        for (cluster, host) in said.collect::<Interner<_>>() {
+            if let (Some(cluster), Some(host)) = (self.named(cluster), host) {
                 note(&mut of_vms, short_name(host), cluster);
             }
         }
@@ -344,7 +347,9 @@ impl Finder {
         for vm in vms {
             let named = self.named(&vm.cluster);
             let without_hosts = named.filter(|cluster| !with_hosts.contains(cluster));
-            if let (Some(cluster), Some(other)) = (without_hosts, places.find(vm)) {
+            if let Some(cluster) = without_hosts
+                && let Some(other) = places.find(vm)
+            {
                 note(&mut fits, cluster, other);
             }
         }

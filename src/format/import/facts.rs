@@ -82,7 +82,7 @@ impl Inventory {
     /// The place of each VM by its name, and by `id` and what other tables call it; by both with
     /// its cluster, too, since another one may have the same.
     pub(super) fn places_of_vms(&self) -> Places {
-        let mut places = Places::new();
+        let mut places = Places::default();
         for (place, record) in (0..).zip(&self.vms) {
             let name = &record.vm.name;
             places.entry(name.clone()).or_insert(place);

@@ -59,14 +59,13 @@ impl HostNames {
 
     /// The plan's name of the host that a VM of the cluster at this place runs on.
     pub(super) fn find(&self, host: &str, cluster: Option<u32>) -> Option<String> {
-        let short = short_name(host);
-        let mut called = vec![host.to_owned(), short.clone()];
-        if let Some(cluster) = cluster {
-            called.insert(0, in_cluster(&short, cluster));
-            called.insert(0, in_cluster(host, cluster));
-        }
-        let mut found = called.iter().filter_map(|called| self.names.get(called));
-        found.find(|name| !name.is_empty()).cloned()
+        let of = |called: &str| self.names.get(called).filter(|name| !name.is_empty());
+        let of_own = |called: &str| of(&in_cluster(called, cluster?));
+        of_own(host)
+            .or_else(|| of_own(&short_name(host)))
+            .or_else(|| of(host))
+            .or_else(|| of(&short_name(host)))
+            .cloned()
     }
 
     /// Whether several hosts go by a name.

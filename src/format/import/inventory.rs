@@ -2,7 +2,7 @@
 //!
 //! Every format ends here: `super::assemble` alone makes a plan of it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::cluster::{ClusterName, Clusters};
 use super::columns::Column;
@@ -10,10 +10,11 @@ use super::report::Problems;
 use super::states::Held;
 use super::table::RowKind;
 use crate::base::problem::Problem;
+use crate::base::{Interner, Lookup};
 use crate::model::{HostGroup, HostState, PlatformId, VmGroup, Witness};
 
 /// Where each VM stands in an inventory, by everything that it may be called.
-pub(super) type Places = BTreeMap<String, u32>;
+pub(super) type Places = Lookup<String, u32>;
 
 /// A host as one row has it.
 #[derive(Debug, Clone, PartialEq)]
@@ -178,6 +179,7 @@ impl Inventory {
     /// The short names of the hosts that some VMs name: by their names, or by what their tool calls them.
     pub(super) fn hosts_of<'v>(&self, vms: impl Iterator<Item = &'v VmRecord>) -> BTreeSet<String> {
         let called = vms.flat_map(|vm| &vm.vm.current_hosts);
+        let called = called.collect::<Interner<_>>().into_iter();
         let mut called: BTreeSet<String> = called.map(|host| short_name(host)).collect();
         let by_id = self.hosts.iter().filter(|host| !host.id.is_empty());
         let by_id = by_id.filter(|host| called.contains(&short_name(&host.id)));

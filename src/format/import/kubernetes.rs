@@ -57,7 +57,7 @@ pub(super) fn add(
 ) {
     let mut found = Found::default();
     let unnamed = clusters_of_files(tables);
-    for table in tables.iter().filter(|table| table.header.has_key("kind")) {
+    for table in tables.iter().filter(|table| lists_objects(table)) {
         let cluster = unnamed.name_of(table).unwrap_or_default();
         found.take(table, &cluster, places);
     }
@@ -74,6 +74,11 @@ pub(super) fn add(
         "of Kubernetes that a plan cannot say as they are",
         "Enter them by hand as anti-affinity, affinity or possible owners if they matter.",
     );
+}
+
+/// Whether a table may list objects of Kubernetes.
+pub(super) fn lists_objects(table: &Table<'_>) -> bool {
+    table.header.has_key("kind")
 }
 
 impl Found {

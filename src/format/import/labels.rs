@@ -1,9 +1,9 @@
 //! What does the name of a row say of it: that it holds totals or averages, or that others are below it?
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::vocabulary::is_one_of;
+use crate::base::Lookup;
 
 /// What a row of totals may hold, and the words for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,8 +58,8 @@ struct Word {
 }
 
 /// Every word that says something. Each name of a list is looked up, so the lists are gone through once.
-static WORDS: LazyLock<BTreeMap<&str, Word>> = LazyLock::new(|| {
-    let mut words: BTreeMap<&str, Word> = BTreeMap::new();
+static WORDS: LazyLock<Lookup<&str, Word>> = LazyLock::new(|| {
+    let mut words: Lookup<&str, Word> = Lookup::default();
     let mut mark = |list: &'static str, mark: &dyn Fn(&mut Word)| {
         list.split_ascii_whitespace()
             .for_each(|word| mark(words.entry(word).or_default()));

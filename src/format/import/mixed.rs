@@ -14,6 +14,7 @@ use super::states::truth;
 use super::table::{Recognised, RowKind};
 use super::titles::Title;
 use super::{formats, platform};
+use crate::base::Interner;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::format::code;
@@ -133,6 +134,7 @@ impl Table<'_> {
             .rows
             .iter()
             .flat_map(|row| places.iter().map(|&place| row.cell(place)));
+        let cells = cells.collect::<Interner<_>>().into_iter();
         let names = cells.map(|cell| cell.trim().to_lowercase());
         names.filter(|name| !name.is_empty()).collect()
     }

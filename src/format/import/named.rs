@@ -14,6 +14,7 @@ use super::list::{Entry, List};
 use super::options::{HostsFrom, Options};
 use super::records;
 use super::report::Problems;
+use crate::base::Interner;
 use crate::format::limits;
 use crate::model::{HostGroup, HostState};
 use crate::units::Memory;
@@ -64,10 +65,13 @@ impl Inventory {
         // A VM that says its cluster goes first: others name the same hosts.
         let (with, without): (Vec<_>, Vec<_>) =
             (self.vms.iter()).partition(|record| !record.cluster.name.is_empty());
-        for record in with.into_iter().chain(without) {
-            for name in &record.vm.current_hosts {
-                known.meet(NamedHost::of_vm(name, &record.cluster), &mut named);
-            }
+        let records = with.into_iter().chain(without);
+        let said = records.flat_map(|record| {
+            let hosts = record.vm.current_hosts.iter();
+            hosts.map(|name| (name, &record.cluster))
+        });
+        for (name, cluster) in said.collect::<Interner<_>>() {
+            known.meet(NamedHost::of_vm(name, cluster), &mut named);
         }
         let are_wanted = self.hosts.is_empty() || options.hosts == Some(HostsFrom::Named);
         for host in named {

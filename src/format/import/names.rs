@@ -1,8 +1,7 @@
 //! Which names has a list given so far, and what is a second thing of the same name called?
 
-use std::collections::BTreeMap;
-
 use super::report::Problems;
+use crate::base::Lookup;
 use crate::base::problem::{Place, Problem};
 use crate::format::{code, limits};
 use crate::units::shown;
@@ -10,7 +9,7 @@ use crate::units::shown;
 /// Names given so far, each with the number that its next namesake gets.
 #[derive(Default)]
 pub(super) struct Names {
-    given: BTreeMap<String, u32>,
+    given: Lookup<String, u32>,
 }
 
 impl Names {

@@ -76,9 +76,10 @@ impl Inventory {
             inventory.take_ganeti(file, text);
         }
         let of = |rows: RowKind| facts.iter().filter(move |(of, _)| *of == rows);
-        let places = inventory.places_of_vms();
+        let mut places = None;
         for (_, list) in of(RowKind::VmFacts) {
-            inventory.add_to_vms(list, &places, &mut steps);
+            let places = places.get_or_insert_with(|| inventory.places_of_vms());
+            inventory.add_to_vms(list, places, &mut steps);
         }
         inventory.question_reach(of(RowKind::Storage).map(|(_, list)| list));
         inventory.enter_sizes(of(RowKind::Sizes).map(|(_, list)| list));
@@ -89,12 +90,14 @@ impl Inventory {
         }
         inventory.question_members(of(RowKind::HostFacts).map(|(_, list)| list));
         inventory.weigh_remarks();
-        // Some VMs may have been left out since.
-        let places = inventory.places_of_vms();
-        let (vms, problems) = (&mut inventory.vms, &mut inventory.problems);
         let lists: Vec<&List> = of(RowKind::Rules).map(|(_, list)| list).collect();
-        rules::add(&lists, vms, &places, problems);
-        kubernetes::add(&tables, vms, &places, problems);
+        if !lists.is_empty() || tables.iter().any(kubernetes::lists_objects) {
+            // Some VMs may have been left out since.
+            let places = inventory.places_of_vms();
+            let (vms, problems) = (&mut inventory.vms, &mut inventory.problems);
+            rules::add(&lists, vms, &places, problems);
+            kubernetes::add(&tables, vms, &places, problems);
+        }
         if tables.is_empty() && inventory.refusal.is_none() {
             inventory.refusal = Some(super::unknown_table(""));
         }

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::inventory::{HostRecord, Inventory, VmRecord};
+use crate::base::Interner;
 use crate::format::code;
 use crate::model::{HostGroup, member_name};
 
@@ -25,6 +26,7 @@ impl Inventory {
     /// as it is called is one, whatever its name or a column of numbers says.
     pub(super) fn tell_several(&mut self) {
         let named = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
+        let named = named.collect::<Interner<_>>().into_iter();
         let named: BTreeSet<String> = named.map(|host| host.trim().to_lowercase()).collect();
         let is_named = |host: &HostGroup| named.contains(&host.name.trim().to_lowercase());
         // What holds for one row of a list holds for all.
@@ -55,15 +57,18 @@ impl Inventory {
             }
         });
         self.hosts = hosts.collect();
-        let vms = std::mem::take(&mut self.vms).into_iter();
-        let vms = vms.flat_map(|record| {
+        // Records are large, and mostly each is one VM: these stay where they are.
+        let is_several = |vm: &VmRecord| !vm.is_of_tool && several_vms(&vm.vm.name).is_some();
+        let first = self.vms.iter().position(is_several);
+        let vms = self.vms.split_off(first.unwrap_or(self.vms.len()));
+        let vms = vms.into_iter().flat_map(|record| {
             if record.is_of_tool {
                 vec![record]
             } else {
                 spread(record, of_vm, several_vms, &mut said)
             }
         });
-        self.vms = vms.collect();
+        self.vms.extend(vms);
         let names: Vec<&str> = said.iter().map(String::as_str).collect();
         self.problems.say_of(
             code::SEVERAL_IN_NAME,
@@ -133,8 +138,11 @@ fn several_vms(name: &str) -> Option<Several> {
 
 /// `web1, web2, web3`, `web1 + web2`, `web1/2/3`: names that are alike, or the numbers of further ones.
 fn listed(name: &str) -> Option<Vec<String>> {
-    let name = name.replace(" und ", "+").replace(" and ", "+");
     let marks = [',', '+', '&', '/', '\\'];
+    if !name.contains(marks) && !name.contains(' ') {
+        return None;
+    }
+    let name = name.replace(" und ", "+").replace(" and ", "+");
     let mark = marks.into_iter().find(|mark| name.contains(*mark))?;
     let names = name.split(mark).map(str::trim);
     let (stem, _) = apart(names.clone().next()?);
@@ -201,7 +209,7 @@ fn in_brackets(name: &str) -> Option<Vec<String>> {
 /// `web01 - web10`, `web01 to web10`, `web01..web10`.
 fn between(name: &str) -> Option<Vec<String>> {
     const TO: [&str; 7] = [" - ", " – ", "..", " to ", " bis ", " à ", "-"];
-    TO.iter().find_map(|to| {
+    TO.iter().filter(|to| name.contains(*to)).find_map(|to| {
         let (first, last) = name.split_once(to)?;
         let ((stem, first), (other, last)) = (apart(first), apart(last));
         let is_series = stem.len() > 1 && stem == other;

@@ -363,6 +363,10 @@ impl<'a> Table<'a> {
 
     /// The places of columns with such titles that are not read.
     pub(super) fn unread_places(&self, is: impl Fn(&Title) -> bool) -> Vec<usize> {
+        let mut places = self.header.places_where(is);
+        if places.is_empty() {
+            return places;
+        }
         let formats = formats::recognised(&self.header);
         let mut read: Vec<usize> = Vec::new();
         for format in &formats {
@@ -373,7 +377,6 @@ impl<'a> Table<'a> {
             let (found, _) = self.header.columns(kind);
             read.extend(found.into_iter().map(|(_, place)| place));
         }
-        let mut places = self.header.places_where(is);
         places.retain(|place| !read.contains(place));
         places
     }

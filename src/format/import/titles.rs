@@ -13,6 +13,7 @@ use std::sync::LazyLock;
 
 use super::columns::listed;
 use super::vocabulary::{WORDS, is_one_of};
+use crate::base::Lookup;
 
 /// The title of a column.
 #[derive(Debug, Clone)]
@@ -28,7 +29,10 @@ pub(super) struct Title {
 }
 
 /// Units as the end of a title, the longer ones first.
-const UNITS: &str = "mib/s bytes kb/s mb/s gb/s mbps byte kib mib gib tib mhz ghz kb mb gb tb hz";
+const UNITS: [&str; 18] = [
+    "mib/s", "bytes", "kb/s", "mb/s", "gb/s", "mbps", "byte", "kib", "mib", "gib", "tib", "mhz",
+    "ghz", "kb", "mb", "gb", "tb", "hz",
+];
 
 /// Units that end many words: they must stand alone.
 const UNITS_ALONE: &str = "ko mo go to кб мб гб тб";
@@ -169,7 +173,7 @@ fn key_and_unit(raw: &str) -> (String, String) {
     let spaced = folded(raw).replace(is_mark, " ");
     let mut parts: Vec<&str> = spaced.split_whitespace().collect();
     // “GB RAM” is “RAM GB”.
-    if parts.len() > 1 && parts.first().is_some_and(|first| is_one_of(first, UNITS)) {
+    if parts.len() > 1 && parts.first().is_some_and(|first| UNITS.contains(first)) {
         parts.rotate_left(1);
     }
     let (unit, parts) = match parts.split_last() {
@@ -178,7 +182,7 @@ fn key_and_unit(raw: &str) -> (String, String) {
     };
     let joined = parts.concat();
     let at_end = |unit: &&str| joined.len() > unit.len() && joined.ends_with(unit);
-    let (unit, key) = match UNITS.split(' ').find(at_end) {
+    let (unit, key) = match UNITS.into_iter().find(at_end) {
         Some(found) if unit.is_empty() => (found, &joined[..joined.len() - found.len()]),
         _ => (unit, joined.as_str()),
     };
@@ -198,6 +202,9 @@ fn key_and_unit(raw: &str) -> (String, String) {
 
 /// In lower case, letters without their accents: spreadsheets and consoles drop them.
 pub(super) fn folded(text: &str) -> String {
+    if text.is_ascii() {
+        return text.trim().to_ascii_lowercase();
+    }
     let mut folded = String::with_capacity(text.len());
     for letter in text.trim().chars().flat_map(char::to_lowercase) {
         match letter {
@@ -227,6 +234,12 @@ pub(super) fn folded(text: &str) -> String {
 
 /// A text in lower case without accents, marks and spaces.
 pub(super) fn compact(text: &str) -> String {
+    if text.is_ascii() {
+        let letters = text.bytes().filter(u8::is_ascii_alphanumeric);
+        let mut compact = String::with_capacity(text.len());
+        compact.extend(letters.map(|letter| char::from(letter.to_ascii_lowercase())));
+        return compact;
+    }
     let mut letters = folded(text);
     letters.retain(char::is_alphanumeric);
     letters
@@ -246,18 +259,13 @@ fn words(key: &str) -> Vec<&'static str> {
     // For each place the first word of what follows, from the end.
     let mut first: Vec<Option<(usize, &'static str)>> = vec![None; key.len() + 1];
     first[key.len()] = Some((0, ""));
-    for (at, start) in key.char_indices().rev() {
-        let (rest, letter) = (&key[at..], &key[at..at + start.len_utf8()]);
-        let begin = INDEX.partition_point(|(word, _)| *word < letter);
-        let same = INDEX[begin..].iter();
-        let same = same.take_while(|(word, _)| word.starts_with(start));
-        let fitting = same.filter(|(word, _)| {
-            let end = at + word.len();
-            rest.starts_with(word) && first.get(end).is_some_and(Option::is_some)
-        });
-        first[at] = fitting
-            .max_by_key(|(word, _)| word.len())
-            .map(|(word, means)| (word.len(), *means));
+    let mut ends = vec![key.len()];
+    for (at, _) in key.char_indices().rev() {
+        let known = |end: &usize| Some((end - at, *INDEX.get(&key[at..*end])?));
+        first[at] = ends.iter().find_map(known);
+        if first[at].is_some() {
+            ends.push(at);
+        }
     }
     let mut found: Vec<&'static str> = Vec::new();
     let mut at = 0;
@@ -282,8 +290,8 @@ fn words(key: &str) -> Vec<&'static str> {
     found
 }
 
-/// The words with what they mean, in alphabetical order.
-static INDEX: LazyLock<Vec<(&'static str, &'static str)>> = LazyLock::new(|| {
+/// The words with what they mean.
+static INDEX: LazyLock<Lookup<&'static str, &'static str>> = LazyLock::new(|| {
     let meanings = WORDS.split(';').filter_map(|one| one.split_once(':'));
     let mut index: Vec<_> = meanings
         .flat_map(|(means, words)| {
@@ -293,7 +301,7 @@ static INDEX: LazyLock<Vec<(&'static str, &'static str)>> = LazyLock::new(|| {
         })
         .collect();
     index.sort_unstable();
-    index
+    index.into_iter().collect()
 });
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use super::labels::{Label, Statistic, UNNAMED, is_group, label};
 use super::list::{Entry, List};
 use super::report::{Problems, listed};
 use super::table::RowKind;
+use crate::base::Interner;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::format::code;
@@ -118,13 +119,16 @@ impl<'a> Rows<'a> {
         let hosts = entries
             .iter()
             .filter_map(|entry| entry.text(Column::CurrentHost));
-        let hosts: BTreeSet<&str> = hosts.filter(|_| kind == RowKind::Vms).collect();
+        let hosts: Interner<&str> = hosts.filter(|_| kind == RowKind::Vms).collect();
         let label_of = |entry: &Entry<'_>| {
             let name = entry.text(Column::Name);
             let is_host = name.is_some_and(|name| hosts.contains(name));
             label_of(entry).or(is_host.then_some(UNNAMED))
         };
-        let figures = entries.iter().map(|entry| {
+        let labels: Vec<Option<Label>> = entries.iter().map(label_of).collect();
+        // Of VMs only a row with a label is compared with others.
+        let are_compared = kind == RowKind::Hosts || labels.iter().any(Option::is_some);
+        let figures = entries.iter().filter(|_| are_compared).map(|entry| {
             let columns = [Column::Memory, Column::Assigned, Column::Startup];
             let mut memory = columns.into_iter();
             let memory = memory.find_map(|column| entry.some_memory(column).ok().flatten());
@@ -135,7 +139,7 @@ impl<'a> Rows<'a> {
             }
         });
         Rows {
-            labels: entries.iter().map(label_of).collect(),
+            labels,
             figures: figures.collect(),
             has_identity: entries
                 .iter()

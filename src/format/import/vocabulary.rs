@@ -2,7 +2,10 @@
 
 /// Whether a word is one of those in a text.
 pub(super) fn is_one_of(word: &str, words: &str) -> bool {
-    !word.is_empty() && words.split_ascii_whitespace().any(|known| known == word)
+    // Cells are asked about many lists, and stand in hardly any: searching is faster than splitting.
+    !word.is_empty()
+        && words.contains(word)
+        && words.split_ascii_whitespace().any(|known| known == word)
 }
 
 /// What the words of titles mean: the word of the tables of columns, and how tools and people

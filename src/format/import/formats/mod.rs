@@ -12,6 +12,8 @@ mod others;
 mod vmware;
 mod xen;
 
+use std::sync::LazyLock;
+
 use super::columns::{Column, listed, with_titles};
 use super::table::{Header, Recognised, RowKind};
 use crate::model::PlatformId;
@@ -116,10 +118,16 @@ pub(super) fn nearly(header: &Header) -> Option<(&'static Format, &'static str)>
 
 /// The formats of a table: one, or one for each kind of its rows.
 pub(super) fn recognised(header: &Header) -> Vec<&'static Format> {
-    let all = FORMATS.iter().copied().flatten();
-    let mut fitting = all.filter(|format| {
-        let is_another = !format.never.is_empty() && header.has_key(format.never);
-        !is_another && format.needed().all(|titles| header.has_key(titles))
+    /// Each format with the keys that it needs: every header is held against all of them, more than once.
+    static NEEDED: LazyLock<Vec<(&Format, Vec<Vec<&str>>)>> = LazyLock::new(|| {
+        let keys = |format: &Format| format.needed().map(|one| listed(one).collect()).collect();
+        let all = FORMATS.iter().copied().flatten();
+        all.map(|format| (format, keys(format))).collect()
+    });
+    let has_one = |keys: &Vec<&str>| keys.iter().any(|key| header.place(key).is_some());
+    let mut fitting = NEEDED.iter().filter_map(|(format, needed)| {
+        let is_another = || !format.never.is_empty() && header.has_key(format.never);
+        (needed.iter().all(has_one) && !is_another()).then_some(*format)
     });
     let Some(first) = fitting.next() else {
         return Vec::new();
