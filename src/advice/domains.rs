@@ -26,6 +26,7 @@ use crate::model::bounds::MOST_HOSTS;
 use crate::model::{FailureUnit, HostGroup, HostState, Plan, VmGroup, WitnessPlace};
 use crate::placement::Answer;
 use crate::settings::{Effort, PolicyInForce};
+use crate::survival::Footing;
 use crate::validate::most_hosts;
 
 /// Divisions over the domains are all looked at if there are at most this many.
@@ -125,16 +126,17 @@ impl Domains {
         effort: Effort,
     ) -> Option<(Side, Tried)> {
         let with = with_hosts(plan, like, count);
-        if self.names.is_empty()
-            && let Some(tried) = Tried::without_ground(&with, failures, effort)
-        {
-            return Some((Side::Below, tried));
-        }
-        let alone = Tried::of(&with, failures, effort)?;
+        let alone = if self.names.is_empty() {
+            Tried::on_its_ground(&with, failures, effort)?
+        } else {
+            Tried::of(&with, failures, effort)?
+        };
         let is_refuted = matches!(alone.answer, Answer::Impossible(_)) && !self.is_shared;
         if self.names.is_empty() || is_refuted {
             let side = match side(&alone) {
-                Side::Below if self.is_shared => Side::Open,
+                Side::Below if self.is_shared && alone.standing().footing() != Footing::Lost => {
+                    Side::Open
+                }
                 side => side,
             };
             return Some((side, alone));
@@ -144,10 +146,7 @@ impl Domains {
         let mut refuted = None;
         for domains in ways {
             let with = with_hosts_in(plan, like, self.unit, &domains);
-            let mut tried = match Tried::without_ground(&with, failures, effort) {
-                Some(tried) => tried,
-                None => Tried::of(&with, failures, effort)?,
-            };
+            let mut tried = Tried::on_its_ground(&with, failures, effort)?;
             tried.domains = domains;
             match side(&tried) {
                 Side::Above => return Some((Side::Above, tried)),
@@ -201,6 +200,7 @@ impl Domains {
             let all: u32 = way.iter().sum();
             (Reverse(all), way.iter().copied().max())
         });
+        ways.dedup();
         let named = |way: Vec<u32>| self.names.iter().cloned().zip(way).collect();
         (ways.into_iter().map(named).collect(), are_all)
     }

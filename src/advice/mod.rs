@@ -73,36 +73,40 @@ impl Tried {
     /// Looks for a placement of a plan that survives any loss of `failures` hosts; nothing if the
     /// plan has errors.
     pub(crate) fn of(plan: &Plan, failures: u32, effort: Effort) -> Option<Tried> {
-        let cluster = validate::check(&change::tolerating(plan, failures)).cluster?;
-        let mut answer = placement::plan(&cluster, failures, effort);
-        if answer == Answer::Undecided
-            && let Some(planned) = as_it_is(&cluster, effort)
-        {
-            answer = Answer::Placed(planned);
+        Some(Tried::untried(plan, failures)?.searched(failures, effort))
+    }
+
+    /// The same, but where votes or data are lost, whatever room there is, room is looked for only if that says
+    /// at once what is lacking.
+    pub(crate) fn on_its_ground(plan: &Plan, failures: u32, effort: Effort) -> Option<Tried> {
+        const FEW: usize = 16;
+        let mut tried = Tried::untried(plan, failures)?;
+        if tried.standing().footing() != Footing::Lost {
+            return Some(tried.searched(failures, effort));
         }
+        if tried.cluster.hosts.len() <= FEW {
+            tried.answer = placement::plan(&tried.cluster, failures, glance(effort));
+        }
+        Some(tried)
+    }
+
+    fn untried(plan: &Plan, failures: u32) -> Option<Tried> {
         Some(Tried {
-            cluster,
-            answer,
+            cluster: validate::check(&change::tolerating(plan, failures)).cluster?,
+            answer: Answer::Undecided,
             domains: Vec::new(),
             sites: change::sites_of_new(plan),
         })
     }
 
-    /// A plan that loses its votes or its data, whatever room it has: that is looked for only where it
-    /// says at once what is lacking. `None`: it loses neither, or has errors.
-    pub(crate) fn without_ground(plan: &Plan, failures: u32, effort: Effort) -> Option<Tried> {
-        const FEW: usize = 16;
-        let cluster = validate::check(&change::tolerating(plan, failures)).cluster?;
-        let is_lost = with_more_hosts(&cluster).footing() == Footing::Lost;
-        is_lost.then(|| Tried {
-            answer: match cluster.hosts.len() {
-                ..=FEW => placement::plan(&cluster, failures, glance(effort)),
-                _ => Answer::Undecided,
-            },
-            cluster,
-            domains: Vec::new(),
-            sites: change::sites_of_new(plan),
-        })
+    fn searched(mut self, failures: u32, effort: Effort) -> Tried {
+        self.answer = placement::plan(&self.cluster, failures, effort);
+        if self.answer == Answer::Undecided
+            && let Some(planned) = as_it_is(&self.cluster, effort)
+        {
+            self.answer = Answer::Placed(planned);
+        }
+        self
     }
 }
 

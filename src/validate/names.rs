@@ -43,11 +43,13 @@ pub(super) fn check_e1007_duplicate_vm(plan: &Plan, problems: &mut Vec<Problem>)
     for (at, group) in plan.vms.iter().enumerate() {
         for member in 0..group.count {
             let name = member_name(&group.name, group.count, member);
-            if !seen.insert_full(name.clone()).1 {
+            let (known, is_new) = seen.insert_full(name);
+            if !is_new {
+                let name = &seen[known];
                 problems.push(Problem::warning(
                     1007,
                     Place::Vm(at, "vms[].name"),
-                    format!("Two VMs are called “{}”; both count.", shown(&name)),
+                    format!("Two VMs are called “{}”; both count.", shown(name)),
                     "Rename one of them, so that you can tell them apart.",
                 ));
                 break;

@@ -79,7 +79,11 @@ pub(super) fn check_e2013_processors(
     problems: &mut Vec<Problem>,
 ) {
     let must_have = plan.platform_facts().vcpus_need_processors.value;
-    for (at, vm) in plan.vms.iter().enumerate() {
+    let processors = plan.hosts.iter();
+    let processors = processors.map(|host| host.threads.unwrap_or(host.cores));
+    let fewest = processors.min().unwrap_or(0);
+    let vms = plan.vms.iter().enumerate();
+    for (at, vm) in vms.filter(|(_, vm)| vm.vcpus > fewest) {
         let is_owner = |host: &&HostGroup| {
             let mut owners = vm.possible_owners.iter();
             vm.possible_owners.is_empty() || owners.any(|name| host.member(name).is_some())
