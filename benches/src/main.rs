@@ -1,4 +1,4 @@
-//! Measures Headroom on this machine: `headroom-bench [scaling] [headroom] [packing] [ganeti] [migration] [--full]`.
+//! Measures Headroom on this machine: `headroom-bench [scaling] [headroom] [demanding] [packing] [ganeti] [migration] [--full]`.
 //!
 //! `headroom-bench --document 64x8000-alike` prints the plan of a measured cluster;
 //! `headroom-bench hypervisor` is what `cargo xtask validate-migration` starts.
@@ -12,6 +12,7 @@ mod migration;
 mod packing;
 mod scaling;
 mod table;
+mod whole;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -40,6 +41,7 @@ struct Arguments {
 enum Part {
     Scaling,
     Headroom,
+    Demanding,
     Packing,
     Ganeti,
     Migration,
@@ -98,6 +100,7 @@ fn measure(part: Part, full: bool) {
     match part {
         Part::Scaling => scaling::run(),
         Part::Headroom => enclosure::run(),
+        Part::Demanding => whole::run(),
         Part::Packing => packing::run(full),
         Part::Ganeti => ganeti::run(full),
         Part::Migration => migration::run(),

@@ -6,6 +6,7 @@
 mod classes;
 mod instance;
 mod search;
+mod vpsolver;
 
 use std::time::{Duration, Instant};
 
@@ -41,7 +42,8 @@ const FULL: Selection = Selection {
     each: 10,
 };
 
-/// Packs the instances and prints a row for each class, number of dimensions and number of items.
+/// Packs the instances and prints a row for each class, number of dimensions and number of items; then those beside
+/// VPSolver.
 pub fn run(full: bool) {
     let selection = if full { FULL } else { QUICK };
     let table = Table::new(
@@ -73,6 +75,7 @@ pub fn run(full: bool) {
         }
     }
     println!("{}", total.summary());
+    vpsolver::run();
 }
 
 /// What several instances came to.

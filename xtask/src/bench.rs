@@ -16,6 +16,7 @@ const MODULE: &str = "headroom_bench";
 pub enum Part {
     Scaling,
     Headroom,
+    Demanding,
     Packing,
     Ganeti,
     Migration,
@@ -26,9 +27,10 @@ pub enum Part {
 }
 
 /// What the program measures, each part by its name, in this order.
-const NATIVE: [(Part, &str); 5] = [
+const NATIVE: [(Part, &str); 6] = [
     (Part::Scaling, "scaling"),
     (Part::Headroom, "headroom"),
+    (Part::Demanding, "demanding"),
     (Part::Packing, "packing"),
     (Part::Ganeti, "ganeti"),
     (Part::Migration, "migration"),

@@ -39,6 +39,13 @@ impl Hardware {
 /// A cluster of so many hosts and VMs, each VM on a host, at about nine tenths of what
 /// remains after one failure.
 pub fn cluster(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
+    let mut plan = unsettled(hosts, vms, hardware);
+    settle(&mut plan);
+    plan
+}
+
+/// The same before its VMs have hosts.
+pub(super) fn unsettled(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
     let mut plan = Plan::empty("Benchmark", PlatformId::HyperV2022);
     plan.policy.vcpus_per_core = Some(CpuRatio::new(4));
     let mut random = Random::new(u64::from(vms));
@@ -70,7 +77,6 @@ pub fn cluster(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
             vcpus,
         ));
     }
-    settle(&mut plan);
     plan
 }
 

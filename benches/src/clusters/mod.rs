@@ -1,8 +1,10 @@
 //! On which clusters is Headroom measured? The same ones everywhere, in every run.
 
+mod demanding;
 mod generated;
 mod published;
 
+pub use demanding::Demanding;
 pub use generated::{Hardware, cluster};
 pub use published::Published;
 
@@ -77,7 +79,7 @@ fn settle(plan: &mut Plan) {
 /// What stands behind the name of a cluster that is divided between two sites.
 const DIVIDED: &str = "-in-two-sites";
 
-/// The cluster of this name: a published one's, or `HOSTSxVMS-HARDWARE` as in `64x8000-alike`; divided between two
+/// The cluster of this name: a published or a demanding one's, or `HOSTSxVMS-HARDWARE` as in `64x8000-alike`; divided between two
 /// sites if `-in-two-sites` follows.
 pub fn named(name: &str) -> Option<Plan> {
     if let Some(name) = name.strip_suffix(DIVIDED) {
@@ -85,6 +87,9 @@ pub fn named(name: &str) -> Option<Plan> {
     }
     if let Some(published) = Published::named(name) {
         return Some(published.plan(1));
+    }
+    if let Some(demanding) = Demanding::named(name) {
+        return Some(demanding.plan());
     }
     let (size, hardware) = name.split_once('-')?;
     let (hosts, vms) = size.split_once('x')?;

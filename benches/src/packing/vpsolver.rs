@@ -1,0 +1,101 @@
+//! Does Headroom close what VPSolver closes, and how long do both take?
+
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use headroom::model::{Plan, PlatformId, SearchBudget};
+use headroom::settings::Effort;
+use headroom_bench::random::Random;
+
+use super::classes::Class;
+use super::instance::Instance;
+use super::search::pack;
+use crate::measure::milliseconds;
+use crate::table::Table;
+
+const SCRIPT: &str = include_str!("../../compare/vpsolver.py");
+
+/// The classes in which few items share a bin: there sums prove little.
+const CLASSES: [&str; 3] = ["2", "3", "6"];
+
+/// Prints a row for each of 36 instances, if VPSolver is installed.
+pub fn run() {
+    let one_item = Instance {
+        capacity: 1,
+        sizes: vec![[1, 0, 0]],
+    };
+    if fewest_bins(&one_item, 1).is_none() {
+        println!("\nVPSolver is not installed: benches/compare/vpsolver.py says how to get it.");
+        return;
+    }
+    let table = Table::new(
+        "Beside VPSolver with HiGHS: the fewest bins with their proof, with a long search",
+        &[
+            ("instance", 30),
+            ("VPSolver", 10),
+            ("bins", 6),
+            ("bound", 7),
+            ("VPSolver ms", 13),
+            ("Headroom ms", 13),
+            ("ratio", 7),
+        ],
+    );
+    for class in Class::all().filter(|class| CLASSES.contains(&class.name().as_str())) {
+        for (dimensions, items) in [(2, 40), (2, 60), (3, 40), (3, 60)] {
+            for seed in 0..3 {
+                let instance = class.generate(dimensions, items, &mut Random::new(seed));
+                let class = class.name();
+                let name = format!("class {class}, d {dimensions}, n {items}, seed {seed}");
+                compare(&table, name, &instance, dimensions);
+            }
+        }
+    }
+}
+
+fn compare(table: &Table, name: String, instance: &Instance, dimensions: usize) {
+    let Some((fewest, theirs)) = fewest_bins(instance, dimensions) else {
+        println!("{name}: VPSolver gave no answer.");
+        return;
+    };
+    let start = Instant::now();
+    let Some(packed) = pack(instance, long_search()) else {
+        println!("{name}: not a plan that Headroom answers.");
+        return;
+    };
+    let ours = start.elapsed();
+    table.row(&[
+        name,
+        fewest.to_string(),
+        packed.bins.to_string(),
+        packed.bound.to_string(),
+        milliseconds(theirs),
+        milliseconds(ours),
+        format!("{:.2}", ours.as_secs_f64() / theirs.as_secs_f64()),
+    ]);
+    if !(packed.bound..=packed.bins).contains(&fewest) {
+        println!("One of the two is wrong.");
+    }
+}
+
+fn long_search() -> Effort {
+    let mut plan = Plan::empty("", PlatformId::KvmPacemaker);
+    plan.policy.search_budget = Some(SearchBudget::Long);
+    Effort::thorough(&plan)
+}
+
+/// What VPSolver proves, and the CPU time that it takes; `None`: it is not installed, or took too long.
+fn fewest_bins(instance: &Instance, dimensions: usize) -> Option<(usize, Duration)> {
+    let row = |sizes: &[i64]| -> String { sizes.iter().map(|size| format!("{size} ")).collect() };
+    let room = row(&vec![instance.capacity; dimensions]);
+    let mut text = format!("{dimensions}\n{room}\n{}\n", instance.sizes.len());
+    for sizes in &instance.sizes {
+        text += &format!("{}1\n", row(&sizes[..dimensions]));
+    }
+    text += "BINARY{0};\nVTYPE{I};\n";
+    let mut python = Command::new("python3");
+    let output = python.args(["-c", SCRIPT, &text]).output().ok()?;
+    let output = String::from_utf8(output.stdout).ok()?;
+    let (bins, seconds) = output.trim().split_once(' ')?;
+    let time = Duration::try_from_secs_f64(seconds.parse().ok()?).ok()?;
+    Some((bins.parse().ok()?, time))
+}
