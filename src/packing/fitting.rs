@@ -61,6 +61,12 @@ fn fit_by(
     if let Some(reason) = refute(rooms, lots, portfolio.need) {
         return Fitted::Refuted(reason);
     }
+    if !effort.explains {
+        match fit_by_search(rooms, lots, portfolio, effort) {
+            Fitted::Open => {}
+            decided => return decided,
+        }
+    }
     let packed = portfolio
         .pack(rooms, lots)
         .or_else(|| pack_divided(portfolio, rooms, lots, false));

@@ -61,6 +61,8 @@ pub(super) fn search(
             sets: MOST_TESTS * MOST_TESTS,
             // Each of many tests: one that stays open for longer ends the search, and is not worth its time.
             steps: 2_000,
+            // Why one of them fails is told to nobody.
+            explains: false,
             ..effort
         },
         units,

@@ -26,6 +26,8 @@ pub struct Effort {
     pub failures: u32,
     /// Whether it is counted how many losses are not survived beyond those to tolerate: else one is enough.
     pub counts: bool,
+    /// Whether a proof that a person can check is worth more time than one by trying everything.
+    pub explains: bool,
 }
 
 impl Effort {
@@ -41,6 +43,7 @@ impl Effort {
         joint_steps: 2_000,
         failures: 1,
         counts: true,
+        explains: true,
     };
 
     /// What says of each of many clusters how many failures it survives: all pairs of 64 hosts are 2,016.
@@ -62,6 +65,7 @@ impl Effort {
         joint_steps: 2_000,
         failures: 1,
         counts: true,
+        explains: true,
     };
 
     /// What a background job does: three failures at 64 hosts are 41,664 sets.
@@ -76,6 +80,7 @@ impl Effort {
         joint_steps: 50_000,
         failures: 3,
         counts: true,
+        explains: true,
     };
 
     /// What a background job does for a plan: as much of [`Effort::THOROUGH`] as its policy wants,
@@ -119,6 +124,7 @@ impl Effort {
             joint_steps: self.joint_steps.min(other.joint_steps),
             failures: self.failures.min(other.failures),
             counts: self.counts && other.counts,
+            explains: self.explains && other.explains,
         }
     }
 

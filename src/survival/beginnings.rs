@@ -119,6 +119,8 @@ impl<'a> Beginnings<'a> {
                     let rooms = chain.rooms_without(today, *last);
                     (rooms, chain.restarting(today, *last))
                 }
+                // Chains begin there.
+                Start::Today if first.is_empty() => return false,
                 Start::Today => {
                     let rooms = today.situation.after.obeyed.after_loss_of(failed);
                     let lots = together.get_or_init(|| today.restarting_together(failed));

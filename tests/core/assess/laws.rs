@@ -30,6 +30,7 @@ const EFFORT: Effort = Effort {
     joint_steps: 200,
     failures: 2,
     counts: true,
+    explains: true,
 };
 
 fn answers(plan: &Plan) -> Answers {
@@ -255,7 +256,7 @@ proptest! {
 
     #[test]
     fn more_effort_never_changes_a_verdict(plan in clusters()) {
-        let hasty = Effort { sets: 3, samples: true, steps: 0, tries: 1, exchanges: 0, rounds: 0, states: 0, joint_steps: 0, failures: 1, counts: false };
+        let hasty = Effort { sets: 3, samples: true, steps: 0, tries: 1, exchanges: 0, rounds: 0, states: 0, joint_steps: 0, failures: 1, counts: false, explains: false };
         let little = assess(&plan, hasty).answers.unwrap();
         let much = answers(&plan);
         // Without a given placement the efforts may test different ones.

@@ -65,14 +65,17 @@ impl<'a> Oracle<'a> {
     /// What is counted for so many failures: each set of them, or where they come one after
     /// another, each that can be the first. Does everything survive?
     pub fn survived(&self, failures: u32) -> Vec<bool> {
-        let sequence = self.case.order == FailureOrder::OneAfterAnother
-            && self.case.after == AfterFailure::RestartOnly
-            && failures > 1;
-        if sequence {
+        if self.is_sequence(failures) {
             self.first_failures_survived(failures)
         } else {
-            self.sets_survived(failures)
+            self.sets(failures).collect()
         }
+    }
+
+    fn is_sequence(&self, failures: u32) -> bool {
+        self.case.order == FailureOrder::OneAfterAnother
+            && self.case.after == AfterFailure::RestartOnly
+            && failures > 1
     }
 
     /// Whether everything survives any loss of so many. Where survivors may be moved, the order
@@ -82,19 +85,19 @@ impl<'a> Oracle<'a> {
         let in_order = self.case.order == FailureOrder::OneAfterAnother
             && failures > 1
             && self.case.some_need_more_to_restart();
-        let each = if in_order {
-            self.first_failures_survived(failures)
+        if in_order || self.is_sequence(failures) {
+            self.first_failures(failures).all(|survived| survived)
         } else {
-            self.survived(failures)
-        };
-        each.iter().all(|survived| *survived)
+            self.sets(failures).all(|survived| survived)
+        }
     }
 
-    fn sets_survived(&self, failures: u32) -> Vec<bool> {
+    /// Whether each set of so many is survived.
+    fn sets(&self, failures: u32) -> impl Iterator<Item = bool> {
         let units = self.units();
-        let sets = (0u32..1 << units.len()).filter(|set| set.count_ones() == failures);
+        let sets = (0u32..1 << units.len()).filter(move |set| set.count_ones() == failures);
         let overfull = !fits(self.case, &homes(self.case), Which::Today);
-        let survives = |set: u32| {
+        let survives = move |set: u32| {
             let failing = (0..units.len()).filter(|unit| set >> unit & 1 == 1);
             let failed: Vec<usize> = failing.flat_map(|unit| units[unit].clone()).collect();
             failed.is_empty() || self.survives(&failed)
@@ -104,18 +107,19 @@ impl<'a> Oracle<'a> {
         let by_host = self.case.apart_by == [FailureUnit::Host; 2];
         let share_places = self.case.vms.iter().any(|vm| vm.places.len() > 1);
         let has_parts = self.case.hard && !by_host || share_places;
-        let parts = |set: u32| (1..set).filter(move |part| has_parts && part & !set == 0);
-        sets.map(|set| !overfull && survives(set) && parts(set).all(survives))
-            .collect()
+        let parts = move |set: u32| (1..set).filter(move |part| has_parts && part & !set == 0);
+        sets.map(move |set| !overfull && survives(set) && parts(set).all(&survives))
     }
 
     /// The game, whatever may be moved.
     pub fn first_failures_survived(&self, failures: u32) -> Vec<bool> {
+        self.first_failures(failures).collect()
+    }
+
+    fn first_failures(&self, failures: u32) -> impl Iterator<Item = bool> {
         let overfull = !fits(self.case, &homes(self.case), Which::Today);
-        let units = self.units();
-        (0..units.len())
-            .map(|first| !overfull && self.answer(&homes(self.case), &[], &units[first], failures))
-            .collect()
+        let units = self.units().into_iter();
+        units.map(move |first| !overfull && self.answer(&homes(self.case), &[], &first, failures))
     }
 
     /// Whether everything survives when these fail next and others after them.
@@ -303,13 +307,9 @@ fn restart_all(
             let host = state[down.vm].map(|place| place.host);
             host.is_some() && host != down.from
         };
-        let arrived: Vec<usize> = restarted
-            .iter()
-            .filter(arrives)
-            .map(|down| down.vm)
-            .collect();
+        let arrived = restarted.iter().filter(arrives).map(|down| down.vm);
         if (first.from == Some(host) || legal(case, state, first.vm, host, failed))
-            && fits(case, state, Which::Around(&arrived))
+            && fits(case, state, Which::Around(&arrived.collect::<Vec<_>>()))
             && restart_all(case, failed, state, (rest, restarted), accept)
         {
             state[first.vm] = None;
@@ -361,6 +361,7 @@ enum Which<'a> {
 
 /// Whether no host carries more than it has.
 fn fits(case: &Case, state: &State, which: Which) -> bool {
+    let mut vms: Vec<usize> = Vec::with_capacity(state.len());
     case.hosts.iter().enumerate().all(|(host, size)| {
         let on_host = |vm: &usize| state[*vm].is_some_and(|place| place.host == host);
         let is_looked_at = match which {
@@ -368,7 +369,8 @@ fn fits(case: &Case, state: &State, which: Which) -> bool {
             Which::Around(vms) => vms.iter().any(on_host),
         };
         !is_looked_at || {
-            let vms: Vec<usize> = (0..state.len()).filter(on_host).collect();
+            vms.clear();
+            vms.extend((0..state.len()).filter(on_host));
             let kept = match which {
                 Which::Today if !vms.is_empty() => case.kept_free_at_start(),
                 _ => 0,
