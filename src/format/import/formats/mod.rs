@@ -118,13 +118,15 @@ pub(super) fn nearly(header: &Header) -> Option<(&'static Format, &'static str)>
 
 /// The formats of a table: one, or one for each kind of its rows.
 pub(super) fn recognised(header: &Header) -> Vec<&'static Format> {
+    /// Keys of which one is enough.
+    type OneOf = Vec<&'static str>;
     /// Each format with the keys that it needs: every header is held against all of them, more than once.
-    static NEEDED: LazyLock<Vec<(&Format, Vec<Vec<&str>>)>> = LazyLock::new(|| {
+    static NEEDED: LazyLock<Vec<(&Format, Vec<OneOf>)>> = LazyLock::new(|| {
         let keys = |format: &Format| format.needed().map(|one| listed(one).collect()).collect();
         let all = FORMATS.iter().copied().flatten();
         all.map(|format| (format, keys(format))).collect()
     });
-    let has_one = |keys: &Vec<&str>| keys.iter().any(|key| header.place(key).is_some());
+    let has_one = |keys: &OneOf| keys.iter().any(|key| header.place(key).is_some());
     let mut fitting = NEEDED.iter().filter_map(|(format, needed)| {
         let is_another = || !format.never.is_empty() && header.has_key(format.never);
         (needed.iter().all(has_one) && !is_another()).then_some(*format)
