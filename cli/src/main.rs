@@ -18,10 +18,10 @@ use std::process::ExitCode;
 use answer::Answer;
 use clap::Parser;
 
-/// Shown below the subcommands.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+/// Shown below the subcommands.
 const AFTER_HELP: &str = "\
 The exit status is 0 when a question is answered, 1 when something that is required does not hold,
 and 2 when there is no answer. “headroom assess --help” explains a command and its options.";
