@@ -91,12 +91,13 @@ fn measure_natively(parts: &[&str], full: bool) -> Outcome {
 }
 
 fn measure_in_the_browser() -> Outcome {
-    write(&bindings::build(
-        PACKAGE,
-        bindings::Part::Library(&[]),
-        MODULE,
-        bindings::Aim::Size,
-    )?)?;
+    let module = bindings::Module {
+        package: PACKAGE,
+        part: bindings::Part::Library(&[]),
+        name: MODULE,
+        aim: bindings::Aim::Size,
+    };
+    write(&module.build()?)?;
     dist::run()?;
     in_browser("bench.mjs")
 }

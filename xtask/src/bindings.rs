@@ -5,6 +5,7 @@
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -63,46 +64,70 @@ pub enum Aim {
     Speed,
 }
 
-/// Compiles a part of `package` for the browser; `name` becomes `<name>.js` and `<name>_bg.wasm`.
-pub fn build(package: &str, part: Part, name: &str, aim: Aim) -> Outcome<Bindings> {
-    same_version(&std::fs::read_to_string(crate::root().join("Cargo.lock")).unwrap_or_default())?;
-    tools::require_target(WASM)?;
-    let mut cargo = process::cargo();
-    let profile = match aim {
-        Aim::Size => "release",
-        Aim::Speed => "quick",
-    };
-    cargo.args(["rustc", "--profile", profile, "--package", package]);
-    cargo.args(["--target", WASM]);
-    let file = match part {
-        Part::Library(features) => {
-            // Said here and not in Cargo.toml: as a `cdylib` the core would have one file name for all sets of features,
-            // and each module would throw away what was compiled for the one before.
-            cargo.args(["--lib", "--crate-type", "cdylib"]);
-            if !features.is_empty() {
-                cargo.args(["--features", &features.join(",")]);
+impl Aim {
+    fn profile(self) -> &'static str {
+        match self {
+            Aim::Size => "release",
+            Aim::Speed => "quick",
+        }
+    }
+}
+
+/// A part of a package, for the browser.
+#[derive(Debug, Clone, Copy)]
+pub struct Module {
+    pub package: &'static str,
+    pub part: Part,
+    /// It becomes `<name>.js` and `<name>_bg.wasm`.
+    pub name: &'static str,
+    pub aim: Aim,
+}
+
+impl Module {
+    /// Compiles and binds it.
+    pub fn build(&self) -> Outcome<Bindings> {
+        process::run(&mut self.compilation()?)?;
+        let file = match self.part {
+            Part::Library(_) => self.package.replace('-', "_"),
+            Part::Program(program) | Part::ProgramInParts(program) => program.to_owned(),
+        };
+        let built = target_folder().join(WASM).join(self.aim.profile());
+        let built = built.join(file + ".wasm");
+        let folder = target_folder().join("bindings").join(self.name);
+        let (first, later) = match self.part {
+            Part::ProgramInParts(_) => parts::cut(&built, &folder, self.name)?,
+            Part::Library(_) | Part::Program(_) => (built, Files::new()),
+        };
+        bind(&first, later, &folder, self.name)
+    }
+
+    /// The command that compiles it.
+    pub fn compilation(&self) -> Outcome<Command> {
+        let lock = std::fs::read_to_string(crate::root().join("Cargo.lock"));
+        same_version(&lock.unwrap_or_default())?;
+        tools::require_target(WASM)?;
+        let mut cargo = process::cargo();
+        cargo.args(["rustc", "--profile", self.aim.profile()]);
+        cargo.args(["--package", self.package, "--target", WASM]);
+        match self.part {
+            Part::Library(features) => {
+                // Said here and not in Cargo.toml: as a `cdylib` the core would have one file name for all sets of features,
+                // and each module would throw away what was compiled for the one before.
+                cargo.args(["--lib", "--crate-type", "cdylib"]);
+                if !features.is_empty() {
+                    cargo.args(["--features", &features.join(",")]);
+                }
             }
-            package.replace('-', "_")
+            Part::Program(program) => {
+                cargo.args(["--bin", program]);
+            }
+            Part::ProgramInParts(program) => {
+                cargo.args(["--bin", program, "--", "-Clink-arg=--emit-relocs"]);
+            }
         }
-        Part::Program(program) => {
-            cargo.args(["--bin", program]);
-            program.to_owned()
-        }
-        Part::ProgramInParts(program) => {
-            cargo.args(["--bin", program, "--", "-Clink-arg=--emit-relocs"]);
-            program.to_owned()
-        }
-    };
-    cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags());
-    process::run(&mut cargo)?;
-    let built = target_folder().join(WASM).join(profile);
-    let built = built.join(file + ".wasm");
-    let folder = target_folder().join("bindings").join(name);
-    let (first, later) = match part {
-        Part::ProgramInParts(_) => parts::cut(&built, &folder, name)?,
-        Part::Library(_) | Part::Program(_) => (built, Files::new()),
-    };
-    bind(&first, later, &folder, name)
+        cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags());
+        Ok(cargo)
+    }
 }
 
 /// Where Cargo puts what it builds.

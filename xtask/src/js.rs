@@ -2,9 +2,17 @@
 //!
 //! `target/js/headroom.js` exports an `init` function; in Node.js it is given the bytes of `headroom_bg.wasm`.
 
-use crate::bindings::{self, Bindings};
+use crate::bindings::{self, Aim, Bindings, Module, Part};
 use crate::failure::{Failure, Outcome};
 use crate::types;
+
+/// The core with its bindings.
+pub const MODULE: Module = Module {
+    package: "headroom",
+    part: Part::Library(&["js"]),
+    name: "headroom",
+    aim: Aim::Size,
+};
 
 const PACKAGE: &str = "{\n  \"name\": \"headroom\",\n  \"private\": true,\n  \"type\": \"module\",\n  \
                        \"main\": \"headroom.js\",\n  \"types\": \"headroom.d.ts\"\n}\n";
@@ -21,12 +29,7 @@ pub fn run() -> Outcome {
 
 /// Compiles the module and gives it its types.
 pub fn build() -> Outcome<Bindings> {
-    let mut module = bindings::build(
-        "headroom",
-        bindings::Part::Library(&["js"]),
-        "headroom",
-        bindings::Aim::Size,
-    )?;
+    let mut module = MODULE.build()?;
     module.typescript.extend(types::declarations()?.bytes());
     Ok(module)
 }

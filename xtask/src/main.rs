@@ -4,6 +4,7 @@
 //! Reading order: [`bindings`] (wasm and its JavaScript), [`site`] (hashed names), [`page`] (both together),
 //! then one module for each command.
 
+mod ahead;
 mod bench;
 mod bindings;
 mod cli;

@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use crate::bindings::{self, Aim, Part};
+use crate::bindings::{self, Aim, Module, Part};
 use crate::failure::{Failure, Outcome};
 use crate::inline;
 use crate::process;
@@ -13,9 +13,19 @@ use crate::site::{self, Files};
 use crate::slim;
 
 /// Programs of the page, and the ES modules that they become: the scripts in `www/` import them by these names.
-const MODULES: [(Part, &str, Aim); 2] = [
-    (Part::ProgramInParts("page"), "headroom", Aim::Size),
-    (Part::Program("inventory"), "headroom_inventory", Aim::Speed),
+pub const MODULES: [Module; 2] = [
+    Module {
+        package: "headroom-www",
+        part: Part::ProgramInParts("page"),
+        name: "headroom",
+        aim: Aim::Size,
+    },
+    Module {
+        package: "headroom-www",
+        part: Part::Program("inventory"),
+        name: "headroom_inventory",
+        aim: Aim::Speed,
+    },
 ];
 
 /// Builds the release page: every file as it is to be served.
@@ -24,8 +34,8 @@ pub fn build() -> Outcome<Files> {
     if let Some(document) = sources.get_mut("index.html") {
         *document = with_first_view(document)?.into_bytes();
     }
-    for (program, name, aim) in MODULES {
-        let bindings = bindings::build("headroom-www", program, name, aim)?;
+    for module in MODULES {
+        let (name, bindings) = (module.name, module.build()?);
         sources.insert(format!("{name}.js"), bindings.javascript);
         sources.insert(format!("{name}_bg.wasm"), bindings.wasm);
         sources.extend(bindings.later);
@@ -42,17 +52,11 @@ const PLACE: &str = "<!-- the first view -->";
 
 /// Drawn by a program of its own, so that it follows the sources while they are worked on.
 fn with_first_view(document: &[u8]) -> Outcome<String> {
-    let mut cargo = process::cargo();
-    cargo.args([
-        "run",
-        "--quiet",
-        "--package",
-        "headroom-www",
-        "--example",
-        "first-view",
-    ]);
-    let view = process::output(&mut cargo)
-        .ok_or_else(|| Failure::new(format!("`{}` failed.", process::shown(&cargo))))?;
+    // With the features of the whole workspace, as tests have them: with others the core would be compiled once more.
+    process::run(process::cargo().args(["build", "--workspace", "--example", "first-view"]))?;
+    let mut program = process::program(bindings::target_folder().join("debug/examples/first-view"));
+    let view = process::output(&mut program)
+        .ok_or_else(|| Failure::new(format!("`{}` failed.", process::shown(&program))))?;
     Ok(String::from_utf8_lossy(document).replace(PLACE, &view))
 }
 

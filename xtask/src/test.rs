@@ -6,10 +6,11 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Instant;
 
+use crate::ahead::Ahead;
 use crate::bindings::WASM;
 use crate::failure::{Failure, Outcome};
 use crate::process::{self, cargo, program};
-use crate::{dist, js, npm, tools};
+use crate::{dist, js, npm, page, tools};
 
 /// The target on which the core's tests run as WebAssembly: it has files and a standard output.
 const WASI: &str = "wasm32-wasip1";
@@ -82,9 +83,12 @@ const BROWSER: [Step; 4] = [
 /// Runs every step.
 pub fn run(options: &Options) -> Outcome {
     let mut steps: Vec<Step> = CHECKS.into_iter().chain([CORE_AS_WASM, NATIVE]).collect();
+    let mut modules = Vec::new();
     if !options.fast {
         steps.extend(BROWSER);
+        modules.extend(page::MODULES.into_iter().chain([js::MODULE]));
     }
+    let _ahead = Ahead::start(modules)?;
     let count = steps.len();
     for (number, step) in (1..).zip(&steps) {
         println!("\n== {number}/{count} {} ==", step.title);
@@ -148,8 +152,9 @@ fn clippy(selection: &[&str]) -> Outcome {
     )
 }
 
+/// Of the whole workspace, as the other tests are: with other features the core would be compiled once more.
 fn doctests() -> Outcome {
-    process::run(cargo().args(["test", "--doc", "--package", "headroom"]))
+    process::run(cargo().args(["test", "--doc", "--workspace"]))
 }
 
 fn native_tests() -> Outcome {
