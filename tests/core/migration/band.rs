@@ -17,7 +17,7 @@ use super::{QEMU, check_near, migration, plan};
 use crate::support::oracle::Random;
 
 /// A VM of 16 GiB with 8 GiB in use.
-fn half_used() -> VmGroup {
+pub(super) fn half_used() -> VmGroup {
     let mut vm = VmGroup::new("vm", Memory::from_gib(16), 4);
     vm.memory_in_use = Some(Memory::from_gib(8));
     vm.workload.profile = WorkloadProfile::Idle;

@@ -4,6 +4,7 @@ mod band;
 mod explain;
 mod goodput;
 mod laws;
+mod likely;
 mod measured;
 mod measured_grid;
 mod points;

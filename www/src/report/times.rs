@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use headroom::base::sorting::sort_by;
 use headroom::migration::VmTimes;
-use headroom::migration::band::{Away, Bands};
-use headroom::model::{Plan, VmGroup};
+use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::units::duration;
 
@@ -15,28 +14,23 @@ pub fn longest_outage(times: &Table) -> Option<&str> {
     Some(&cell.text)
 }
 
-type Time = fn(&VmTimes) -> Option<Duration>;
-type Likely = fn(&Away) -> Option<Duration>;
-
-/// Half of the VMs, and the one that takes longest, each way that they go.
+/// Half of the VMs, and the one that takes longest, each way that they go. Nothing is drawn from ranges: this
+/// comes with the verdict.
 pub(super) fn in_short(plan: &Plan, times: &[VmTimes]) -> Table {
-    let mut bands = Bands::of(plan);
-    let mut of = |name: &str, time: Time, likely: Likely| {
+    let of = |name: &str, time: fn(&VmTimes) -> Option<Duration>| {
         let groups = plan.vms.iter().zip(times);
-        let known = groups.filter_map(|(group, times)| Some((time(times)?, group)));
-        let mut known: Vec<(Duration, &VmGroup)> = known.collect();
-        sort_by(&mut known, |one, other| one.0.cmp(&other.0));
-        let number = |group: &VmGroup| u64::from(group.count);
-        let all: u64 = known.iter().map(|(_, group)| number(group)).sum();
+        let known =
+            groups.filter_map(|(group, times)| Some((time(times)?, u64::from(group.count))));
+        let mut known: Vec<(Duration, u64)> = known.collect();
+        sort_by(&mut known, Ord::cmp);
+        let all: u64 = known.iter().map(|(_, number)| number).sum();
         let mut before = 0;
-        let half = known.iter().find(|(_, group)| {
-            before += number(group);
+        let half = known.iter().find(|(_, number)| {
+            before += number;
             2 * before >= all
         });
-        // Which VM it is say the likely values, and how long it takes its band, as in the other tables.
-        let mut shown = |of: Option<&(Duration, &VmGroup)>| {
-            let time = of.and_then(|(_, group)| likely(&bands.away(group)));
-            time.map_or_else(|| "–".to_owned(), duration)
+        let shown = |of: Option<&(Duration, u64)>| {
+            of.map_or_else(|| "–".to_owned(), |(time, _)| duration(*time))
         };
         vec![name.to_owned(), shown(half), shown(known.last())]
     };
@@ -45,14 +39,10 @@ pub(super) fn in_short(plan: &Plan, times: &[VmTimes]) -> Table {
     let quick = |times: &VmTimes| Some(times.quick.as_ref().ok()?.downtime());
     let outage = |times: &VmTimes| Some(times.unplanned.as_ref().ok()?.total());
     let rows = [
-        of("Live migration, in all", in_all, |away| {
-            Some(away.live?.total.likely)
-        }),
-        of("of it downtime", live, |away| {
-            Some(away.live?.downtime.likely)
-        }),
-        of("Quick migration", quick, |away| Some(away.quick?.likely)),
-        of("Its host dies", outage, |away| Some(away.outage.likely)),
+        of("Live migration, in all", in_all),
+        of("of it downtime", live),
+        of("Quick migration", quick),
+        of("Its host dies", outage),
     ];
     let heads = ["Time", "Typical VM", "The longest"];
     Table::new("Likely times", heads, rows)
