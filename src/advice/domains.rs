@@ -17,6 +17,7 @@
 //! Where no number is enough in the domains that there are, new ones are looked at.
 
 use std::cmp::Reverse;
+use std::iter::successors;
 
 use super::change::{with_hosts, with_hosts_in};
 use super::enclose::Side;
@@ -158,6 +159,25 @@ impl Domains {
             Some(refuted) if !is_open => Some((Side::Below, refuted)),
             _ => self.ask_with_all(plan, like, count, failures, effort),
         }
+    }
+
+    /// Whether some number of further hosts may keep the votes: none does for two sites without a witness. VMs have
+    /// no votes, and without them thousands of hosts are tried in a moment.
+    pub(super) fn may_keep_votes(&self, plan: &Plan, like: &HostGroup, failures: u32) -> bool {
+        let bare = Plan {
+            vms: Vec::new(),
+            services: Vec::new(),
+            ..plan.clone()
+        };
+        let most = self.most(plan);
+        let doubled = successors(Some(1), |count| Some(2 * count));
+        let counts = doubled.take_while(|count| *count < most).chain([most]);
+        let mut ways = counts.flat_map(|count| self.ways(plan, like, count).0);
+        ways.any(|domains| {
+            let with = with_hosts_in(&bare, like, self.unit, &domains);
+            let tried = Tried::untried(&with, failures);
+            tried.is_none_or(|tried| tried.standing().votes != Footing::Lost)
+        })
     }
 
     /// Asks with `count` hosts in each domain: if that is refuted, every division is.

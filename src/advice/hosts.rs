@@ -16,6 +16,7 @@ use crate::base::sorting::sort_by_key;
 use crate::model::{HostGroup, HostState, Plan};
 use crate::placement::Answer;
 use crate::settings::{Effort, PolicyInForce};
+use crate::survival::Footing;
 use crate::units::Memory;
 use crate::validate::most_hosts;
 
@@ -223,26 +224,31 @@ impl Purchases {
             let each = classes.map(|like| self.class(plan, like, domains, most, effort));
             each.collect()
         };
-        let mut domains = Domains::with_new(described, 0);
-        let mut classes = of_all(&domains);
         let is_found = |classes: &[ClassPurchase]| {
             let mut classes = classes.iter();
             classes.any(|class| class.hosts.above.is_some())
         };
-        if !is_found(&classes) && !domains.are_none() {
-            let mut with_new = (1..=MOST_NEW).map(|new| {
+        let has_votes = self.now.standing().votes != Footing::Lost;
+        let hopeful = |domains: &Domains| {
+            let may_keep = |like| domains.may_keep_votes(plan, like, self.failures);
+            let may_help = has_votes || domains.are_none() || all.first().is_some_and(may_keep);
+            may_help.then(|| of_all(domains))
+        };
+        let mut domains = Domains::with_new(described, 0);
+        let mut classes = hopeful(&domains);
+        if !classes.as_deref().is_some_and(is_found) && !domains.are_none() {
+            let mut with_new = (1..=MOST_NEW).filter_map(|new| {
                 let domains = Domains::with_new(described, new);
-                (of_all(&domains), domains)
+                Some((hopeful(&domains)?, domains))
             });
-            let found = with_new.find(|(classes, _)| is_found(classes));
-            match found {
-                Some(found) => (classes, domains) = found,
+            match with_new.find(|(classes, _)| is_found(classes)) {
+                Some(found) => (classes, domains) = (Some(found.0), found.1),
                 // No host helps where only votes or data are lost: that is said beside the room that there is.
-                None if self.has_room() && !self.has_no_host => classes.clear(),
+                None if self.has_room() && !self.has_no_host => classes = Some(Vec::new()),
                 None => {}
             }
         }
-        self.classes = classes;
+        self.classes = classes.unwrap_or_else(|| of_all(&domains));
         if domains.are_none() {
             self.combine(plan, effort);
         }

@@ -41,12 +41,16 @@ pub(super) fn check_e1056_unknown_vm(plan: &Plan, problems: &mut Vec<Problem>) {
 pub(super) fn check_e1057_too_few(plan: &Plan, problems: &mut Vec<Problem>) {
     for (at, service) in plan.services.iter().enumerate() {
         let in_force = ServiceInForce::of(service);
+        let needed = in_force.needed.value.unwrap_or_default();
+        // Any node is enough, so nobody looks for them among thousands of VMs.
+        if needed <= 1 {
+            continue;
+        }
         let vms = plan
             .vms
             .iter()
             .map(|group| service.members(group).len() as u64);
         let nodes = vms.sum::<u64>() + u64::from(in_force.elsewhere.value);
-        let needed = in_force.needed.value.unwrap_or_default();
         if nodes > 0 && u64::from(needed) > nodes {
             problems.push(Problem::warning(
                 1057,
