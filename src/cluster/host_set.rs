@@ -52,6 +52,18 @@ impl HostSet {
             .is_some_and(|word| word >> (host.0 % 64) & 1 == 1)
     }
 
+    /// The first host of the set at this position or after it.
+    #[inline(always)]
+    pub fn first_from(&self, position: usize) -> Option<HostIndex> {
+        let mut at = position / 64;
+        let mut word = self.words.get(at)? & u64::MAX << (position % 64);
+        while word == 0 {
+            at += 1;
+            word = *self.words.get(at)?;
+        }
+        Some(HostIndex(at as u32 * 64 + word.trailing_zeros()))
+    }
+
     /// Whether every host of this set is in the other.
     pub fn is_within(&self, other: &HostSet) -> bool {
         self.words
@@ -75,8 +87,22 @@ impl HostSet {
 
     /// The hosts of the set, ascending.
     pub fn iter(&self) -> impl Iterator<Item = HostIndex> + '_ {
-        (0..self.words.len() as u32 * 64)
-            .map(HostIndex)
-            .filter(|host| self.contains(*host))
+        std::iter::successors(self.first_from(0), |host| {
+            self.first_from(host.position() + 1)
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hosts_are_found_across_words() {
+        let members = [0, 63, 64, 200].map(HostIndex);
+        let set = HostSet::of(256, members);
+        assert_eq!(set.iter().collect::<Vec<_>>(), members);
+        assert_eq!(set.first_from(65), Some(HostIndex(200)));
+        assert_eq!([201, 256].map(|at| set.first_from(at)), [None, None]);
     }
 }

@@ -57,6 +57,7 @@ pub(crate) struct Beginnings<'a> {
     /// Whether that all restart is enough.
     applies: bool,
     chains: [Chain<'a>; 2],
+    together: Together,
     /// For each way, how many losses it has not survived since it last did.
     misses: [u32; WAYS.len()],
 }
@@ -66,6 +67,13 @@ struct Today<'a> {
     situation: &'a Situation<'a>,
     /// What restarts from each host, the largest first: sorted once, when it is asked for.
     sorted: Vec<OnceCell<Vec<Lot>>>,
+}
+
+/// What restarts from the hosts with which a set began, the largest first.
+#[derive(Default)]
+struct Together {
+    hosts: Vec<HostIndex>,
+    lots: Vec<Lot>,
 }
 
 /// The states after one loss more and more; restarts go by the first of the rules that finds room for all.
@@ -96,6 +104,7 @@ impl<'a> Beginnings<'a> {
                 by([Fit::Best, Fit::DotProduct]),
                 by([Fit::Emptiest, Fit::Best]),
             ],
+            together: Together::default(),
             misses: [0; WAYS.len()],
         }
     }
@@ -123,7 +132,7 @@ impl<'a> Beginnings<'a> {
                 Start::Today if first.is_empty() => return false,
                 Start::Today => {
                     let rooms = today.situation.after.obeyed.after_loss_of(failed);
-                    let lots = together.get_or_init(|| today.restarting_together(failed));
+                    let lots = together.get_or_init(|| self.together.of(today, first, *last));
                     (Some(rooms), Cow::Borrowed(lots.as_slice()))
                 }
             };
@@ -158,12 +167,24 @@ impl Today<'_> {
         })
     }
 
-    /// What restarts from all of these hosts, the largest first.
-    fn restarting_together(&self, failed: &[HostIndex]) -> Vec<Lot> {
-        let lots = failed.iter().flat_map(|host| self.restarting(*host));
-        let mut lots: Vec<Lot> = lots.copied().collect();
-        self.situation.ranks.sort(Order::Largest, &mut lots);
-        lots
+    /// Lots that are sorted, and those of one more host: the largest first.
+    fn restarting_beside(&self, lots: &[Lot], host: HostIndex) -> Vec<Lot> {
+        let ranks = &self.situation.ranks;
+        ranks.merged(Order::Largest, lots, self.restarting(host))
+    }
+}
+
+impl Together {
+    /// What restarts from the first hosts and the last one, the largest first.
+    fn of(&mut self, today: &Today, first: &[HostIndex], last: HostIndex) -> Vec<Lot> {
+        if self.hosts != first {
+            self.hosts = first.to_vec();
+            self.lots.clear();
+            for host in first {
+                self.lots = today.restarting_beside(&self.lots, *host);
+            }
+        }
+        today.restarting_beside(&self.lots, last)
     }
 }
 
