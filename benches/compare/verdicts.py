@@ -2,11 +2,13 @@
 """Does a placement exist that survives every k failures? Asks CP-SAT and Headroom, and says how long both take.
 
     pip install ortools
-    python3 benches/compare/verdicts.py [--headroom target/native/headroom] [--seconds 60] [--threads 2] placement/*.json
+    cargo build --profile native --package headroom-bench
+    python3 benches/compare/verdicts.py [--seconds 60] [--threads 2] placement/*.json
 
 A case: `hosts` [{mem, cpu}], `vms` [{mem, cpu, anti_affinity_group?, allowed_hosts?}], `failures`, and `mode`
 (restart-only unless it says reshuffle). Equal VMs are one type, and k hosts that can stand in for all others stay
-empty, so CP-SAT's model is as small as can be. Its seconds are those of the solver, Headroom's those of the program.
+empty, so CP-SAT's model is as small as can be. The seconds of both are those from the question to the verdict:
+neither starting a program nor writing the question down counts.
 """
 import argparse
 import json
@@ -122,9 +124,15 @@ def solved(case, seconds, threads):
     return next(word for word in ("impossible", "undecided", "possible") if word in answers), used
 
 
+def planned(case, program):
+    output = subprocess.run([program, "verdict"], input=json.dumps(case.plan()), stdout=subprocess.PIPE, text=True, check=True)
+    word, seconds = output.stdout.split()
+    return {"yes": "possible", "no": "impossible", "open": "undecided"}[word], float(seconds)
+
+
 def main():
     arguments = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    arguments.add_argument("--headroom", default="headroom", help="the program")
+    arguments.add_argument("--bench", default="target/native/headroom-bench", help="the program")
     arguments.add_argument("--seconds", type=float, default=60.0, help="most for CP-SAT and a case")
     arguments.add_argument("--threads", type=int, default=2)
     arguments.add_argument("files", nargs="+", type=Path)
@@ -133,13 +141,9 @@ def main():
     for path in asked.files:
         case = Case(json.loads(path.read_text(encoding="utf-8")))
         word, theirs = solved(case, asked.seconds, asked.threads)
-        command = [asked.headroom, "assess", "--json", "--failures", str(case.failures), "-"]
-        start = time.monotonic()
-        output = subprocess.run(command, input=json.dumps(case.plan()), capture_output=True, text=True).stdout
-        ours = time.monotonic() - start
-        own = json.loads(output)["answers"]["placement"]["verdict"]
+        own, ours = planned(case, asked.bench)
         ratios.append(theirs / ours)
-        print(f"{path.stem:24}{word:>12}{own:>12}{theirs:10.3f} s{ours:10.3f} s{ratios[-1]:10.1f}", flush=True)
+        print(f"{path.stem:24}{word:>12}{own:>12}{theirs:10.3f} s{ours:10.4f} s{ratios[-1]:10.1f}", flush=True)
         assert "undecided" in (word, own) or word == own, "One of the two is wrong."
     print(f"CP-SAT takes {statistics.median(ratios):.1f} times as long in the median, {min(ratios):.2f} at least.")
 

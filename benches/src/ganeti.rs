@@ -129,7 +129,7 @@ fn compare_verdicts(full: bool) {
             ("ratio", 9),
         ],
     );
-    let mut sizes = vec![(16, 400), (64, 2_000)];
+    let mut sizes = vec![(16, 400), (32, 512), (64, 2_000)];
     if full {
         sizes.push((64, 8_000));
     }

@@ -12,6 +12,7 @@ mod migration;
 mod packing;
 mod scaling;
 mod table;
+mod verdict;
 mod whole;
 
 use std::path::PathBuf;
@@ -52,6 +53,8 @@ enum Part {
 enum Order {
     /// Answer once about the plan on standard input
     AnswerOnce,
+    /// Say whether the plan on standard input has a placement, and how many seconds that took
+    Verdict,
     /// Migrate virtual machines of QEMU and compare with the model
     #[cfg(unix)]
     Hypervisor {
@@ -82,6 +85,7 @@ fn run(arguments: &Arguments) -> Result<(), String> {
     }
     match &arguments.order {
         Some(Order::AnswerOnce) => scaling::answer_once(),
+        Some(Order::Verdict) => verdict::run()?,
         #[cfg(unix)]
         Some(Order::Hypervisor { links, write }) => hypervisor::run(*links, write.as_deref())?,
         None => {
