@@ -283,14 +283,15 @@ struct State {
 ///
 /// Exact for two dimensions that differ; states that differ in more are kept.
 fn undominated(mut states: Vec<State>) -> Vec<State> {
-    sort_by(&mut states, |one, other| {
+    // Again and again, for each kind of each search: so by the standard library.
+    states.sort_unstable_by(|one, other| {
         one.used
             .cmp(&other.used)
             .then(other.value.cmp(&one.value))
             .then(one.step.cmp(&other.step))
     });
     let mut vcpus: Vec<i64> = states.iter().map(|state| state.used.0[1]).collect();
-    sort_by(&mut vcpus, Ord::cmp);
+    vcpus.sort_unstable();
     vcpus.dedup();
     // Largest value so far for at most so many vCPUs: a tree of prefix maxima.
     let mut maxima: Vec<(i64, i64, i64)> = vec![(i64::MIN, i64::MAX, i64::MAX); vcpus.len() + 1];

@@ -11,7 +11,7 @@ use std::ops::RangeInclusive;
 use crate::cluster::{Cluster, FailureOrder, HostIndex, KindIndex};
 use crate::packing::{Lot, Need, Order, Put, Ranks};
 use crate::settings::Effort;
-use crate::survival::{self, Situation, Verdict};
+use crate::survival::{self, Patience, Situation, Verdict};
 
 /// What the search has found.
 pub(super) enum Joint {
@@ -74,6 +74,10 @@ pub(super) fn search(
         },
         steps: 0,
         places: Vec::new(),
+        patience: Patience {
+            tests: u64::MAX,
+            failed: None,
+        },
     };
     match search.place(&situation) {
         Outcome::Found => Joint::Placement(search.puts()),
@@ -103,6 +107,8 @@ struct Search<'a> {
     steps: u64,
     /// Where the units placed so far are: positions in `hosts`.
     places: Vec<usize>,
+    /// The loss that ended one branch mostly ends the next.
+    patience: Patience,
 }
 
 impl Search<'_> {
@@ -134,7 +140,9 @@ impl Search<'_> {
                 count: 1,
             });
             self.places.push(place);
-            let outcome = match survival::survives(&next, self.failures, self.effort) {
+            let patience = &mut self.patience;
+            let verdict = survival::survives_with(&next, self.failures, self.effort, patience);
+            let outcome = match verdict {
                 Verdict::Survives => self.place(&next),
                 Verdict::Fails => Outcome::Dead,
                 Verdict::Undecided => Outcome::Limit,

@@ -54,7 +54,7 @@ use crate::packing::{Lot, Need, Packing, Put};
 use crate::packing::{assign, pack_divided};
 use crate::settings::Effort;
 use crate::survival::{self, Situation, Verdict};
-use refutation::typical_losses;
+use refutation::{refute_by_sums, typical_losses};
 pub(crate) use spares::spare_choices;
 use spares::{covering_spares, dominating_spares};
 
@@ -149,10 +149,10 @@ fn pass(cluster: &Cluster, failures: u32, answer: Answer) -> (Answer, Option<Vio
 
 fn plan_together(cluster: &Cluster, failures: u32, effort: Effort) -> Answer {
     let lots = all_lots(cluster);
-    let planner = Planner::of(cluster, failures, effort);
-    if let Some(refutation) = refute_all_placements(cluster, &lots, failures) {
+    if let Some(refutation) = refute_by_sums(cluster, &lots, failures) {
         return Answer::Impossible(refutation);
     }
+    let planner = Planner::of(cluster, failures, effort);
     let placed = |arrangement: Arrangement| {
         let planned = arrangement.planned(cluster);
         Answer::Placed(preferred::improve(cluster, planned, failures, effort))
@@ -160,7 +160,14 @@ fn plan_together(cluster: &Cluster, failures: u32, effort: Effort) -> Answer {
     if let Some(planned) = preferred::plan(cluster, failures, effort) {
         return Answer::Placed(planned);
     }
-    if let Some(arrangement) = planner.spread(&lots).or_else(|| planner.exists(&lots)) {
+    // Most plans have room, which spreading shows sooner than linear programs fail to refute it.
+    if let Some(arrangement) = planner.spread(&lots) {
+        return placed(arrangement);
+    }
+    if let Some(refutation) = refute_all_placements(cluster, &lots, failures) {
+        return Answer::Impossible(refutation);
+    }
+    if let Some(arrangement) = planner.exists(&lots) {
         return placed(arrangement);
     }
     match planner.decide(&lots) {

@@ -22,7 +22,7 @@ const WAYS: [(Start, Rule); 9] = [
     (Start::Today, Rule::InTurn(1)),
     (Start::Chain(0), Rule::InTurn(3)),
     (Start::Chain(0), Rule::By(Fit::Best)),
-    (Start::Today, Rule::InTurn(3)),
+    (Start::Today, Rule::InTurn(2)),
     (Start::Chain(0), Rule::By(Fit::DotProduct)),
     (Start::Chain(1), Rule::By(Fit::Emptiest)),
     (Start::Chain(1), Rule::By(Fit::Best)),
