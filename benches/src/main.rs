@@ -22,6 +22,9 @@ use clap::{Parser, ValueEnum};
 use headroom::format::document;
 use headroom_bench::clusters::named;
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Measures Headroom on this machine.
 #[derive(Parser)]
 #[command(args_conflicts_with_subcommands = true)]

@@ -1,22 +1,23 @@
 //! How long does it take to a verdict? What `benches/compare/verdicts.py` asks, beside CP-SAT.
 
-use std::time::Instant;
-
 use headroom::format::document;
 use headroom::settings::Effort;
 use headroom::{placement, validate};
 use headroom_bench::questions::answer_word;
 
+use crate::measure::timed;
+
 /// Reads a plan from standard input, and prints whether some placement survives its failures and how many seconds
-/// that took: from the plan to the checked proof, the first time in this process.
+/// that took: from the plan to the checked proof, as the median of several runs.
 pub fn run() -> Result<(), String> {
     let text = std::io::read_to_string(std::io::stdin()).map_err(|problem| problem.to_string())?;
     let plan = document::decode(&text).map_err(|problem| problem.cause)?;
-    let start = Instant::now();
-    let cluster = validate::check(&plan)
-        .cluster
-        .ok_or("the plan has errors")?;
-    let answer = placement::plan(&cluster, cluster.failures, Effort::thorough(&plan));
-    println!("{} {}", answer_word(&answer), start.elapsed().as_secs_f64());
+    let (answer, time) = timed(|| {
+        let cluster = validate::check(&plan).cluster?;
+        let effort = Effort::thorough(&plan);
+        Some(placement::plan(&cluster, cluster.failures, effort))
+    });
+    let answer = answer.ok_or("the plan has errors")?;
+    println!("{} {}", answer_word(&answer), time.as_secs_f64());
     Ok(())
 }
