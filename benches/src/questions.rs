@@ -140,3 +140,20 @@ pub fn verdict_word(verdict: Verdict) -> &'static str {
         Verdict::Undecided => "open",
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use headroom::settings::Effort;
+
+    use super::Prepared;
+    use crate::clusters::named;
+
+    /// Each host with many cores keeps half a GiB, which no exchange of one VM for another collects.
+    #[test]
+    fn headroom_on_unlike_hosts_is_nearly_closed() {
+        let prepared = named("64x8000-unlike").and_then(Prepared::of);
+        let headroom = prepared.map(|prepared| prepared.headroom(Effort::QUICK));
+        let ends = headroom.map(|headroom| (headroom.at_least, headroom.at_most));
+        assert_eq!(ends, Some((1_237, 1_238)));
+    }
+}

@@ -17,6 +17,7 @@ macro_rules! index {
 
         impl $name {
             /// The position as the standard library counts.
+            #[inline]
             pub fn position(self) -> usize {
                 self.0 as usize
             }

@@ -4,9 +4,14 @@
 //! chosen as the collector; units of it are exchanged for smaller ones of other hosts, as
 //! long as that brings it nearer to the room that is needed and the other host has room for
 //! the difference. Always the exchange that gains most; steps are counted.
+//!
+//! What is smaller than any difference of two sizes stays behind. That is passed on from host to host instead: many
+//! small units take a little more room than one large one, so that exchanging these fills a host to the brim.
 
 use super::eject::Beside;
+use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, KindIndex, Size};
+use crate::packing::Lot;
 
 /// Steps of one attempt to collect room.
 const MOST_EXCHANGES: u32 = 24;
@@ -16,9 +21,18 @@ const MOST_EXCHANGES: u32 = 24;
 struct Exchange {
     other: HostIndex,
     /// What leaves the collector.
-    leaves: KindIndex,
-    /// What the collector gets for it.
-    comes: Option<KindIndex>,
+    leaves: Lot,
+    /// What the collector gets for it; that may be no unit.
+    comes: Lot,
+}
+
+/// With whom a collector exchanges what.
+#[derive(Clone, Copy)]
+enum Partner {
+    /// With any host, one unit for one or none.
+    Any,
+    /// With this one, several small units for a large one, too.
+    Only(HostIndex),
 }
 
 impl Beside<'_> {
@@ -30,7 +44,7 @@ impl Beside<'_> {
                 return;
             };
             let before = self.clone();
-            if self.collect_on(collector, kind, steps) {
+            if self.collect_on(collector, Partner::Any, kind, steps) {
                 tried.clear();
             } else {
                 *self = before;
@@ -56,7 +70,24 @@ impl Beside<'_> {
         best.map(|(_, host)| host)
     }
 
-    fn collect_on(&mut self, collector: HostIndex, kind: KindIndex, steps: &mut u64) -> bool {
+    /// Passes the room that is left from each of these hosts to the next one like it, and uses it for units of a kind.
+    pub(super) fn pass_on(&mut self, mut hosts: Vec<HostIndex>, kind: KindIndex, steps: &mut u64) {
+        let cluster = self.loads.rooms().cluster();
+        sort_by_key(&mut hosts, |host| cluster.host(*host).capacity);
+        for (before, host) in hosts.iter().zip(hosts.iter().skip(1)) {
+            let partner = Partner::Only(*before);
+            while self.missing > 0 && *steps > 0 && self.collect_on(*host, partner, kind, steps) {}
+        }
+    }
+
+    /// Whether room was collected for a unit, which is then there.
+    fn collect_on(
+        &mut self,
+        collector: HostIndex,
+        partner: Partner,
+        kind: KindIndex,
+        steps: &mut u64,
+    ) -> bool {
         for _ in 0..MOST_EXCHANGES {
             let count = self.loads.takes(kind, collector, self.missing);
             if count > 0 {
@@ -64,15 +95,18 @@ impl Beside<'_> {
                 self.missing -= count;
                 return true;
             }
-            let Some(exchange) = self.best_exchange(collector, kind, steps) else {
+            let Some(Exchange {
+                other,
+                leaves,
+                comes,
+            }) = self.best_exchange(collector, partner, kind, steps)
+            else {
                 return false;
             };
-            self.loads.take(exchange.leaves, collector, 1);
-            self.loads.put(exchange.leaves, exchange.other, 1);
-            if let Some(comes) = exchange.comes {
-                self.loads.take(comes, exchange.other, 1);
-                self.loads.put(comes, collector, 1);
-            }
+            self.loads.take(leaves.kind, collector, leaves.count);
+            self.loads.take(comes.kind, other, comes.count);
+            self.loads.put(leaves.kind, other, leaves.count);
+            self.loads.put(comes.kind, collector, comes.count);
         }
         false
     }
@@ -80,6 +114,7 @@ impl Beside<'_> {
     fn best_exchange(
         &self,
         collector: HostIndex,
+        partner: Partner,
         kind: KindIndex,
         steps: &mut u64,
     ) -> Option<Exchange> {
@@ -88,37 +123,60 @@ impl Beside<'_> {
         let here = *rooms.free(collector);
         let mut least = lack(&wanted, &here) - 1e-9;
         let mut best = None;
-        let leaving: Vec<KindIndex> = self.plain(collector);
-        for other in rooms.open_hosts().filter(|other| *other != collector) {
+        let leaving = self.plain(collector);
+        let is_partner = |other: &HostIndex| match partner {
+            Partner::Any => *other != collector,
+            Partner::Only(only) => *other == only,
+        };
+        for other in rooms.open_hosts().filter(is_partner) {
             let there = *rooms.free(other);
-            let coming = self.plain(other);
+            let mut coming = self.plain(other);
             *steps = steps.saturating_sub((leaving.len() * (coming.len() + 1)) as u64);
-            for leaves in &leaving {
-                let claim = self.loads.claim(*leaves);
-                if !rooms.is_legal(claim, other) {
+            coming.retain(|(lot, _)| rooms.is_legal(self.loads.claim(lot.kind), collector));
+            for (leaves, size) in &leaving {
+                if !rooms.is_legal(self.loads.claim(leaves.kind), other) {
                     continue;
                 }
-                let all = std::iter::once(None).chain(coming.iter().copied().map(Some));
-                for comes in all.filter(|comes| *comes != Some(*leaves)) {
-                    let back = comes.map(|comes| self.loads.claim(comes));
-                    let mut change = claim.demand;
-                    if let Some(back) = back {
-                        change -= back.demand;
-                    }
-                    let mut after = here;
-                    after += change;
-                    let rest = lack(&wanted, &after);
-                    if rest < least
-                        && change.fits(&there)
-                        && Size::ZERO.fits(&after)
-                        && back.is_none_or(|back| rooms.is_legal(back, collector))
+                let nothing = (
+                    Lot {
+                        count: 0,
+                        ..*leaves
+                    },
+                    Size::ZERO,
+                );
+                let others = coming.iter().filter(|(comes, _)| comes.kind != leaves.kind);
+                for (comes, back) in std::iter::once(&nothing).chain(others) {
+                    let mut consider = |leaving: u32, coming: u32| {
+                        let mut change = size.times(leaving);
+                        change -= back.times(coming);
+                        if !change.fits(&there) {
+                            return;
+                        }
+                        let mut after = here;
+                        after += change;
+                        let rest = lack(&wanted, &after);
+                        if rest < least && Size::ZERO.fits(&after) {
+                            least = rest;
+                            best = Some(Exchange {
+                                other,
+                                leaves: Lot {
+                                    count: leaving,
+                                    ..*leaves
+                                },
+                                comes: Lot {
+                                    count: coming,
+                                    ..*comes
+                                },
+                            });
+                        }
+                    };
+                    consider(1, comes.count.min(1));
+                    if let Partner::Only(_) = partner
+                        && let Some((leaving, coming)) = closest(size, back)
+                        && leaving <= leaves.count
+                        && coming <= comes.count
                     {
-                        least = rest;
-                        best = Some(Exchange {
-                            other,
-                            leaves: *leaves,
-                            comes,
-                        });
+                        consider(leaving, coming);
                     }
                 }
             }
@@ -126,12 +184,27 @@ impl Beside<'_> {
         best
     }
 
-    /// What a host carries that is under no anti-affinity rule.
-    fn plain(&self, host: HostIndex) -> Vec<KindIndex> {
-        let lots = self.loads.on(host).iter().map(|lot| lot.kind);
-        lots.filter(|kind| self.loads.claim(*kind).exclusions.is_empty())
-            .collect()
+    /// What a host carries that is under no anti-affinity rule, each lot with the size of a unit.
+    fn plain(&self, host: HostIndex) -> Vec<(Lot, Size)> {
+        let claims = self
+            .loads
+            .on(host)
+            .iter()
+            .map(|lot| (*lot, self.loads.claim(lot.kind)));
+        let plain = claims.filter(|(_, claim)| claim.exclusions.is_empty());
+        plain.map(|(lot, claim)| (lot, claim.demand)).collect()
     }
+}
+
+/// How many units of each size, one of the larger, so that the first ones take just more memory than the others.
+fn closest(leaves: &Size, comes: &Size) -> Option<(u32, u32)> {
+    let (leaves, comes) = (leaves[Dimension::Memory], comes[Dimension::Memory]);
+    let (leaving, coming) = if leaves > comes {
+        (1, (leaves - 1).checked_div(comes)?)
+    } else {
+        (comes.checked_div(leaves)? + 1, 1)
+    };
+    Some((u32::try_from(leaving).ok()?, u32::try_from(coming).ok()?))
 }
 
 /// How much of what is wanted a room lacks, relative to it, over all dimensions.
@@ -173,5 +246,25 @@ mod tests {
             .map(|host| beside.loads.rooms().free(host).0[0])
             .sum();
         assert_eq!(used, 1 << 20);
+    }
+
+    /// Three hosts have 1 GiB free each, and VMs of 3 and 10 GiB differ by more. The first takes 10 for 3 · 3, the
+    /// second 4 · 3 for 10, and the third has 3 GiB free.
+    #[test]
+    fn little_room_is_passed_on() {
+        let cluster = cluster(&[(3, 31, 64)], &[(20, 3, 1), (3, 10, 1)], (3, 1));
+        let before = packing(&cluster, &[(3, 0, 10), (10, 1, 3), (3, 2, 10)], &[]);
+        let mut beside = Beside {
+            loads: Loads::of(&Rooms::empty(&cluster, true), &before, Need::Running),
+            missing: 2,
+        };
+        let probe = kind(&cluster, 3, 1);
+        beside.collect(probe, &mut 1_000);
+        assert_eq!(beside.missing, 2);
+        beside.pass_on(cluster.host_indices().collect(), probe, &mut 1_000);
+        assert_eq!(beside.missing, 1);
+        let carried = |host| [3, 10].map(|gib| beside.loads.count(kind(&cluster, gib, 1), host));
+        let carried: Vec<[u32; 2]> = cluster.host_indices().map(carried).collect();
+        assert_eq!(carried, [[7, 1], [7, 1], [7, 1]]);
     }
 }

@@ -55,7 +55,49 @@ impl Planner<'_> {
         if self.spares.is_none() && beside.missing > 0 {
             beside = self.fill_spares(&rooms, spares, &beside, &bound, kind);
         }
+        if beside.missing > 0 && self.effort.rounds > 0 {
+            let tighter = self.tighten(&beside, spares, (&bound, kind));
+            beside = tighter.unwrap_or(beside);
+        }
         Some(self.conclude(&beside, &bound))
+    }
+
+    /// An arrangement with more units in the room that is left on the hosts beside the spares.
+    fn tighten<'b>(
+        &self,
+        beside: &Beside<'b>,
+        spares: &[HostIndex],
+        (bound, kind): (&[Put], KindIndex),
+    ) -> Option<Beside<'b>> {
+        let hosts = beside.loads.rooms().without(spares).open_hosts().collect();
+        let mut tighter = beside.clone();
+        tighter.pass_on(hosts, kind, &mut self.effort.exchanges.clone());
+        if tighter.missing == beside.missing {
+            return None;
+        }
+        let carries = |spare: &&HostIndex| beside.loads.count(kind, **spare) > 0;
+        if !spares.iter().any(|spare| carries(&spare)) {
+            return Some(tighter);
+        }
+        // Fuller hosts need more room after their loss: what a spare carries is tested again.
+        let patience = &mut Patience {
+            tests: MOST_TESTS,
+            failed: None,
+        };
+        let refilled = spares
+            .iter()
+            .filter(carries)
+            .take(MOST_ORDERS)
+            .map(|spare| {
+                let mut trial = tighter.clone();
+                let count = trial.loads.count(kind, *spare);
+                trial.loads.take(kind, *spare, count);
+                trial.missing += count;
+                let least = (trial.missing + 1).saturating_sub(beside.missing).max(1);
+                self.fill_spare(&mut trial, *spare, (bound, kind), least, patience);
+                (trial.loads.count(kind, *spare) > 0).then_some(trial)
+            });
+        refilled.flatten().min_by_key(|trial| trial.missing)
     }
 
     pub(super) fn conclude(&self, beside: &Beside, bound: &[Put]) -> Most {
@@ -245,7 +287,11 @@ mod tests {
     /// How many VMs of the size that headroom is counted in were arranged, after each of them
     /// was tested: all is there, nothing is overfull, every failure is survived.
     fn arranged(cluster: &Cluster, asked: u32) -> Option<u32> {
-        let planner = Planner::of(cluster, 1, Effort::INTERACTIVE);
+        arranged_with(cluster, asked, Effort::INTERACTIVE)
+    }
+
+    fn arranged_with(cluster: &Cluster, asked: u32, effort: Effort) -> Option<u32> {
+        let planner = Planner::of(cluster, 1, effort);
         let lots = with_more(cluster, &all_lots(cluster), asked);
         let most = planner.most(&lots, cluster.probe)?;
         let puts = &most.arrangement.packing.puts;
@@ -278,6 +324,28 @@ mod tests {
         assert_eq!(kind(&cluster, 2, 1), cluster.probe);
         assert_eq!(arranged(&cluster, 18), Some(18));
         assert_eq!(arranged(&cluster, 25), Some(18));
+    }
+
+    /// Hosts of many sizes, alike and unlike: each keeps another rest beside VMs of 3 and 10 GiB.
+    #[test]
+    fn room_that_is_passed_on_is_used_only_as_far_as_everything_survives() {
+        let hasty = Effort {
+            rounds: 0,
+            ..Effort::QUICK
+        };
+        let mut gained = [0, 0];
+        for gib in 58..=70 {
+            let unlike = [(6, gib, 64), (6, 3 * gib, 12)];
+            for (kinds, large) in [(1, 8), (1, 20), (2, 20), (2, 70), (2, 80)] {
+                let hosts = &unlike[..kinds];
+                let cluster = cluster(hosts, &[(large, 10, 1)], (3, 1));
+                let before = arranged_with(&cluster, 250, hasty);
+                let after = arranged_with(&cluster, 250, Effort::QUICK);
+                assert!(after >= before, "{hosts:?}, {large}");
+                gained[kinds - 1] += u32::from(after > before);
+            }
+        }
+        assert!(gained.iter().all(|gained| *gained > 0), "{gained:?}");
     }
 
     /// Memory-heavy and CPU-heavy hosts, eight of each: 64 GiB and 8 cores, 16 GiB and 32.
