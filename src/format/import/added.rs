@@ -2,7 +2,7 @@
 //!
 //! Lists are put together by hand, and people add columns to what a tool has written.
 
-use super::columns::{Column, HOST_COLUMNS, with_titles};
+use super::columns::{Column, Columns, HOST_COLUMNS};
 use super::state_words::MAINTENANCE;
 use super::table::{Header, RowKind};
 use super::titles::Title;
@@ -10,8 +10,12 @@ use super::titles::Title;
 impl Header {
     /// The columns of a tool's list, by their keys, with those that people have added to it; and the
     /// titles of others.
-    pub(super) fn keyed(&self, rows: RowKind, columns: &str) -> (Vec<(Column, usize)>, Vec<&str>) {
-        let (mut found, mut ignored) = self.found(columns, |title, key| title.key == key);
+    pub(super) fn keyed(
+        &self,
+        rows: RowKind,
+        columns: Columns,
+    ) -> (Vec<(Column, usize)>, Vec<&str>) {
+        let (mut found, mut ignored) = self.found(columns, Title::has_key);
         let added = match rows {
             RowKind::Hosts | RowKind::HostFacts => self.other_states(&found),
             RowKind::Vms => self.added(&found),
@@ -35,8 +39,8 @@ impl Header {
         };
         let is_known = |column| found.iter().any(|(known, _)| is_same(*known, column));
         let is_read = |place| found.iter().any(|(_, read)| *read == place);
-        let added = with_titles(ADDED).filter(|(column, _)| !is_known(*column));
-        let places = added.flat_map(|(column, phrases)| {
+        let added = ADDED.iter().filter(|(column, _)| !is_known(*column));
+        let places = added.flat_map(|&(column, phrases)| {
             let places = self.places_saying(phrases).into_iter();
             places.map(move |place| (column, place))
         });
@@ -53,12 +57,12 @@ impl Header {
             let known = STATES.iter().find(|(_, keys)| title.is_one_of(keys));
             known.map(|(column, _)| (*column, place))
         });
-        let by_words = self.found(HOST_COLUMNS, Title::says).0.into_iter();
+        let by_words = HOST_COLUMNS.iter();
         let by_words = by_words.filter(|(column, _)| *column == Column::Maintenance);
+        let by_words = self.places_of(by_words, Title::says);
         let mut said: Vec<(Column, usize)> = said.chain(by_words).collect();
-        let has = |key: &str, parts: &str| parts.split_whitespace().any(|part| key.contains(part));
         let others = self.places_where(|title| {
-            title.unit.is_empty() && has(&title.key, STATE_PARTS) && !has(&title.key, NOT_OF_HOSTS)
+            title.unit.is_empty() && title.has_part(STATE_PARTS) && !title.has_part(NOT_OF_HOSTS)
         });
         let is_known = |place: &usize| said.iter().any(|(_, known)| known == place);
         let others: Vec<usize> = others
@@ -71,7 +75,7 @@ impl Header {
             _ => Column::Condition,
         };
         said.extend(others.into_iter().map(|place| (column(place), place)));
-        let since = self.places_where(|title| has(&title.key, OUT) && has(&title.key, SINCE));
+        let since = self.places_where(|title| title.has_part(OUT) && title.has_part(SINCE));
         said.retain(|(_, place)| !since.contains(place));
         said.extend(since.into_iter().map(|place| (Column::OutSince, place)));
         said.retain(|(_, place)| !found.iter().any(|(_, read)| read == place));
@@ -88,15 +92,26 @@ impl Header {
 }
 
 /// What people add to a tool's list of VMs, in their own words.
-const ADDED: &str = "\
-    CurrentHost: host, current host, on, host on; HighlyAvailable: ha, enabled ha; \
-    AntiAffinity: apart; Affinity: together; PossibleOwners: possible; PreferredOwners: preferred; \
-    HostBound: bound; Template: template; FaultToleranceRole: copy; Contact: contact; \
-    Power: power state, power, power state vm, state, state vm, running";
+const ADDED: Columns = &[
+    (Column::CurrentHost, "host, current host, on, host on"),
+    (Column::HighlyAvailable, "ha, enabled ha"),
+    (Column::AntiAffinity, "apart"),
+    (Column::Affinity, "together"),
+    (Column::PossibleOwners, "possible"),
+    (Column::PreferredOwners, "preferred"),
+    (Column::HostBound, "bound"),
+    (Column::Template, "template"),
+    (Column::FaultToleranceRole, "copy"),
+    (Column::Contact, "contact"),
+    (
+        Column::Power,
+        "power state, power, power state vm, state, state vm, running",
+    ),
+];
 
 /// How a host is, as tools and people call the column; or a question about it, whose “yes” means what
 /// its [`Column`] says.
-const STATES: &[(Column, &str)] = &[
+const STATES: Columns = &[
     (
         Column::OtherState,
         "state status hoststate hoststatus nodestate nodestatus clusternodestate clusternodestatus \

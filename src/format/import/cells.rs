@@ -62,6 +62,9 @@ pub(super) fn plain_number(
     decimal: Decimal,
     separator: char,
 ) -> (String, bool) {
+    if is_digits(cell) {
+        return (cell.to_owned(), false);
+    }
     let cell = with_plain_marks(cell.trim());
     let cell = cell.as_str();
     if let Some(number) = without_exponent(cell) {
@@ -94,6 +97,11 @@ pub(super) fn plain_number(
         }
         _ => (cell.to_owned(), false),
     }
+}
+
+/// Whether a cell has digits and nothing else, as nearly all amounts that tools write.
+fn is_digits(cell: &str) -> bool {
+    cell.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Whether an amount is in megabytes or less.
@@ -220,7 +228,10 @@ pub(super) fn is_model(cell: &str) -> bool {
 
 /// A whole number that fits.
 pub(super) fn count(cell: &str) -> Result<u32, String> {
-    let is_plain = cell.chars().all(|c| c.is_ascii_digit());
+    let is_plain = is_digits(cell);
+    if is_plain && let Ok(number) = cell.parse() {
+        return Ok(number);
+    }
     if let Some(cores) = (!is_plain).then(|| processors(cell)).flatten() {
         return Ok(cores);
     }
@@ -242,6 +253,9 @@ pub(super) fn count(cell: &str) -> Result<u32, String> {
 
 /// An amount without what is said beside it: `16 x 32 GB DDR4` is `512GB`.
 pub(super) fn plain_amount(cell: &str) -> Cow<'_, str> {
+    if is_digits(cell) {
+        return Cow::Borrowed(cell);
+    }
     let cell = without_marks(cell);
     let is_number = |text: &str| text.trim().parse::<u64>().ok();
     if let Some(all) = sum_or_greater(cell) {

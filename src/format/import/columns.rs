@@ -3,12 +3,10 @@
 //! The words are those that `titles` makes of every title, in any order. What a tool calls a column
 //! of its own is in the table of its format.
 
-use serde::Deserialize;
-use serde::de::IntoDeserializer;
-use serde::de::value::{Error, StrDeserializer};
+use Column::*;
 
 /// What a column holds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Column {
     Name,
     Count,
@@ -221,16 +219,9 @@ impl Column {
     }
 }
 
-/// The columns in a text such as `Name: name, vm; Memory: maxmem`, each with its titles in the order of
-/// preference: the words of a title that people chose ([`titles`](super::titles)), or the key of a tool's
-/// own.
-pub(super) fn with_titles(columns: &str) -> impl Iterator<Item = (Column, &str)> {
-    columns.split(';').filter_map(|column| {
-        let (name, titles) = column.split_once(':')?;
-        let name: StrDeserializer<'_, Error> = name.trim_ascii().into_deserializer();
-        Some((Column::deserialize(name).ok()?, titles.trim_ascii()))
-    })
-}
+/// Columns, each with its titles in the order of preference: the words of a title that people chose
+/// ([`titles`](super::titles)), or the key of a tool's own.
+pub(super) type Columns = &'static [(Column, &'static str)];
 
 /// The parts of a text such as `memory, host memory`.
 pub(super) fn listed(titles: &str) -> impl Iterator<Item = &str> {
@@ -243,42 +234,112 @@ pub(super) const VM_NAMES: &str = "vm, vm name, server vm";
 /// A host's name or a VM's: the rest of the header tells.
 pub(super) const SERVER_NAMES: &str = "server, server name";
 
-pub(super) const HOST_COLUMNS: &str = "\
-    Name: host, host name, server host, name; Count: count, host count; Memory: host memory per, \
-    memory, host memory, configured memory, maximum memory, current memory, old memory; \
-    Cores: core host per, core, cpu core, core host, core per thread; \
-    Cpus: cpu, cpu host, cpu model, cpu type; Threads: thread, thread host, cpu maximum; \
-    Sockets: socket; CoresPerSocket: core per socket, core per cpu; \
-    ThreadsPerCore: thread per core; Clock: clock, cpu clock, clock core; Reserve: reserved, host \
-    reserved, memory reserved, host memory reserved, host overhead; \
-    FaultDomain: faultdomain, faultdomain name, rack, site, chassis, zone; \
-    HostState: connection state, host state, state, power state; \
-    Maintenance: maintenance, maintenance state, host maintenance, host maintenance state; \
-    Enabled: enabled, host enabled; \
-    Live: live, host live, live metrics; Cluster: cluster, cluster name, cluster parent, cluster id; \
-    Datacenter: datacenter, datacenter name; Source: source; Unit: unit; \
-    Processor: cpu model, cpu type, cpu, cpu host; SeenProcessor: evc";
+pub(super) const HOST_COLUMNS: Columns = &[
+    (Name, "host, host name, server host, name"),
+    (Count, "count, host count"),
+    (
+        Memory,
+        "host memory per, memory, host memory, configured memory, maximum memory, current \
+             memory, old memory",
+    ),
+    (
+        Cores,
+        "core host per, core, cpu core, core host, core per thread",
+    ),
+    (Cpus, "cpu, cpu host, cpu model, cpu type"),
+    (Threads, "thread, thread host, cpu maximum"),
+    (Sockets, "socket"),
+    (CoresPerSocket, "core per socket, core per cpu"),
+    (ThreadsPerCore, "thread per core"),
+    (Clock, "clock, cpu clock, clock core"),
+    (
+        Reserve,
+        "reserved, host reserved, memory reserved, host memory reserved, host overhead",
+    ),
+    (
+        FaultDomain,
+        "faultdomain, faultdomain name, rack, site, chassis, zone",
+    ),
+    (
+        HostState,
+        "connection state, host state, state, power state",
+    ),
+    (
+        Maintenance,
+        "maintenance, maintenance state, host maintenance, host maintenance state",
+    ),
+    (Enabled, "enabled, host enabled"),
+    (Live, "live, host live, live metrics"),
+    (Cluster, "cluster, cluster name, cluster parent, cluster id"),
+    (Datacenter, "datacenter, datacenter name"),
+    (Source, "source"),
+    (Unit, "unit"),
+    (Processor, "cpu model, cpu type, cpu, cpu host"),
+    (SeenProcessor, "evc"),
+];
 
-pub(super) const VM_COLUMNS: &str = "\
-    Name: vm, vm name, server vm, name; Count: count, vm count; Memory: memory per vm, \
-    memory, vm memory, configured memory, maximum memory, current memory, new memory, planned memory; \
-    Assigned: assigned memory; \
-    Startup: startup memory; Minimum: minimum memory; Maximum: maximum memory; \
-    MemoryInUse: memory used, memory used vm; \
-    Disk: configured disk, disk, disk vm, assigned disk, maximum disk; \
-    DiskUsed: disk used, disk used vm; Vcpus: per vcpu vm, cpu per vm, vcpu, vcpu vm, configured vcpu, assigned vcpu, cpu, \
-    cpu vm, configured cpu, assigned cpu, cpu maximum, core, core vm, \
-    current vcpu, cpu current, new vcpu, cpu new, planned vcpu, cpu planned, thread, thread vm, cpu vcpu; Sockets: socket; \
-    CoresPerSocket: core per socket, core per cpu, core per vcpu; CurrentHost: current host, on, \
-    host on, current host name, host name on, host, host name, server host, parent; Priority: priority, \
-    priority restart, ha priority, ha priority restart; HighlyAvailable: ha, enabled ha; \
-    AntiAffinity: apart; NotWith: notwith; Affinity: together; \
-    Power: power state, power, state, state vm, running, power state vm; \
-    MemoryReservation: memory reserved; CpuReservation: cpu reserved; PossibleOwners: possible; \
-    PreferredOwners: preferred; HostBound: bound; Container: type, type vm; Template: template; \
-    Protected: protection; FaultToleranceRole: copy; DirtyRate: dirty; Contact: contact; \
-    Cluster: cluster, cluster name, cluster parent, cluster id; \
-    Datacenter: datacenter, datacenter name; Source: source; Unit: unit";
+pub(super) const VM_COLUMNS: Columns = &[
+    (Name, "vm, vm name, server vm, name"),
+    (Count, "count, vm count"),
+    (
+        Memory,
+        "memory per vm, memory, vm memory, configured memory, maximum memory, current memory, \
+             new memory, planned memory",
+    ),
+    (Assigned, "assigned memory"),
+    (Startup, "startup memory"),
+    (Minimum, "minimum memory"),
+    (Maximum, "maximum memory"),
+    (MemoryInUse, "memory used, memory used vm"),
+    (
+        Disk,
+        "configured disk, disk, disk vm, assigned disk, maximum disk",
+    ),
+    (DiskUsed, "disk used, disk used vm"),
+    (
+        Vcpus,
+        "per vcpu vm, cpu per vm, vcpu, vcpu vm, configured vcpu, assigned vcpu, cpu, cpu vm, \
+             configured cpu, assigned cpu, cpu maximum, core, core vm, current vcpu, cpu current, \
+             new vcpu, cpu new, planned vcpu, cpu planned, thread, thread vm, cpu vcpu",
+    ),
+    (Sockets, "socket"),
+    (
+        CoresPerSocket,
+        "core per socket, core per cpu, core per vcpu",
+    ),
+    (
+        CurrentHost,
+        "current host, on, host on, current host name, host name on, host, host name, server \
+             host, parent",
+    ),
+    (
+        Priority,
+        "priority, priority restart, ha priority, ha priority restart",
+    ),
+    (HighlyAvailable, "ha, enabled ha"),
+    (AntiAffinity, "apart"),
+    (NotWith, "notwith"),
+    (Affinity, "together"),
+    (
+        Power,
+        "power state, power, state, state vm, running, power state vm",
+    ),
+    (MemoryReservation, "memory reserved"),
+    (CpuReservation, "cpu reserved"),
+    (PossibleOwners, "possible"),
+    (PreferredOwners, "preferred"),
+    (HostBound, "bound"),
+    (Container, "type, type vm"),
+    (Template, "template"),
+    (Protected, "protection"),
+    (FaultToleranceRole, "copy"),
+    (DirtyRate, "dirty"),
+    (Contact, "contact"),
+    (Cluster, "cluster, cluster name, cluster parent, cluster id"),
+    (Datacenter, "datacenter, datacenter name"),
+    (Source, "source"),
+    (Unit, "unit"),
+];
 
 /// Columns that only lists of VMs, or only lists of hosts have, beside their names.
 pub(super) const ONLY_VMS: &str = "\
@@ -287,32 +348,47 @@ pub(super) const ONLY_VMS: &str = "\
 pub(super) const ONLY_HOSTS: &str =
     "core, thread, clock, cpu clock, maintenance, rack, faultdomain, socket, vm count";
 
-/// The columns that a person may choose for a list of hosts or of VMs: key and title.
-const CHOICES: &str = "\
-    Name: name, Name; Count: count, Count; Memory: memory, Memory; \
-    MemoryInUse: memory-in-use, Memory in use; \
-    MemoryReservation: memory-reservation, Memory reservation; Disk: disk, Disks; \
-    DiskUsed: disk-used, Used on its disks; Vcpus: vcpus, vCPUs; \
-    CpuReservation: cpu-reservation, CPU reservation; Cores: cores, Cores; \
-    Threads: threads, Threads; Clock: clock, Clock of a core; Reserve: reserve, Host's own memory; \
-    FaultDomain: fault-domain, Fault domain; HostState: host-state, State of the host; \
-    CurrentHost: host, Current host; Cluster: cluster, Cluster; \
-    Datacenter: datacenter, Datacenter; Source: source, vCenter or cluster number; Power: power, Power state; \
-    Priority: priority, Restart priority; HighlyAvailable: ha, Highly available; \
-    AntiAffinity: anti-affinity, Anti-affinity group; Affinity: affinity, Affinity group; \
-    PossibleOwners: possible, Possible owners; PreferredOwners: preferred, Preferred owners; \
-    Contact: contact, Whom to ask; HostBound: bound, Bound to its host; Template: template, Template; \
-    DirtyRate: dirty-rate, Dirty rate; Cpus: cpus, CPUs of the host; Sockets: sockets, Sockets; \
-    CoresPerSocket: cores-per-socket, Cores per socket; \
-    ThreadsPerCore: threads-per-core, Threads per core; \
-    Maintenance: maintenance, In maintenance mode; Assigned: assigned-memory, Assigned memory; \
-    Startup: startup-memory, Startup memory";
-
-/// Each of these columns with its key and its title.
-pub(super) fn choices() -> impl Iterator<Item = (Column, &'static str, &'static str)> {
-    let choices = with_titles(CHOICES);
-    choices.filter_map(|(column, said)| {
-        said.split_once(", ")
-            .map(|(key, title)| (column, key, title))
-    })
-}
+/// The columns that a person may choose for a list of hosts or of VMs, each with its key and its title.
+pub(super) const CHOICES: &[(Column, &str, &str)] = &[
+    (Name, "name", "Name"),
+    (Count, "count", "Count"),
+    (Memory, "memory", "Memory"),
+    (MemoryInUse, "memory-in-use", "Memory in use"),
+    (
+        MemoryReservation,
+        "memory-reservation",
+        "Memory reservation",
+    ),
+    (Disk, "disk", "Disks"),
+    (DiskUsed, "disk-used", "Used on its disks"),
+    (Vcpus, "vcpus", "vCPUs"),
+    (CpuReservation, "cpu-reservation", "CPU reservation"),
+    (Cores, "cores", "Cores"),
+    (Threads, "threads", "Threads"),
+    (Clock, "clock", "Clock of a core"),
+    (Reserve, "reserve", "Host's own memory"),
+    (FaultDomain, "fault-domain", "Fault domain"),
+    (HostState, "host-state", "State of the host"),
+    (CurrentHost, "host", "Current host"),
+    (Cluster, "cluster", "Cluster"),
+    (Datacenter, "datacenter", "Datacenter"),
+    (Source, "source", "vCenter or cluster number"),
+    (Power, "power", "Power state"),
+    (Priority, "priority", "Restart priority"),
+    (HighlyAvailable, "ha", "Highly available"),
+    (AntiAffinity, "anti-affinity", "Anti-affinity group"),
+    (Affinity, "affinity", "Affinity group"),
+    (PossibleOwners, "possible", "Possible owners"),
+    (PreferredOwners, "preferred", "Preferred owners"),
+    (Contact, "contact", "Whom to ask"),
+    (HostBound, "bound", "Bound to its host"),
+    (Template, "template", "Template"),
+    (DirtyRate, "dirty-rate", "Dirty rate"),
+    (Cpus, "cpus", "CPUs of the host"),
+    (Sockets, "sockets", "Sockets"),
+    (CoresPerSocket, "cores-per-socket", "Cores per socket"),
+    (ThreadsPerCore, "threads-per-core", "Threads per core"),
+    (Maintenance, "maintenance", "In maintenance mode"),
+    (Assigned, "assigned-memory", "Assigned memory"),
+    (Startup, "startup-memory", "Startup memory"),
+];

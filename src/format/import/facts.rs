@@ -9,7 +9,7 @@ use super::list::List;
 use super::progress::Steps;
 use super::records;
 use super::report::{left_out, listed};
-use super::vm_names::{called, of_cluster, of_source, vm_id};
+use super::vm_names::{of_cluster, of_source, place_of, vm_id};
 use crate::base::words::counted;
 use crate::format::code;
 
@@ -36,9 +36,8 @@ impl Inventory {
                 Some(vm) => vm.to_owned(),
                 None => name,
             };
-            let called = called(&cluster, &id, &name);
-            let place = called.iter().find_map(|called| places.get(called));
-            let record = place.and_then(|&place| self.vms.get_mut(place as usize));
+            let place = place_of(places, &cluster, &id, &name);
+            let record = place.and_then(|place| self.vms.get_mut(place as usize));
             // Groups of a cluster are disks, witnesses and much else beside VMs.
             let kind = entry.text(Column::GroupKind);
             let is_vm = !list.has(Column::HaState)

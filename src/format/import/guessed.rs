@@ -137,7 +137,7 @@ pub(super) fn question_answers(table: &Table<'_>, found: &[(Column, usize)]) -> 
     let mut unclear = titles.filter(|(place, title)| {
         let cells = || table.rows.iter().map(|row| row.cell(*place).trim());
         let answers = || cells().filter(|cell| !cell.is_empty()).map(answer);
-        let is_other = OF_OTHERS.split(' ').any(|part| title.key.contains(part));
+        let is_other = title.has_part(OF_OTHERS);
         is_unread(*place)
             && !is_other
             && !cells().any(|cell| cell == "-" || cell.parse::<f64>().is_ok())
@@ -177,10 +177,9 @@ fn place_of_reserve(table: &Table<'_>, found: &[(Column, usize)]) -> Option<usiz
     const OTHERS: &str = "disk cpu core port ip search";
     let is_known = found.iter().any(|(column, _)| *column == Column::Reserve);
     let is_read = |place: &usize| found.iter().any(|(_, read)| read == place);
-    let has = |key: &str, parts: &str| parts.split_whitespace().any(|part| key.contains(part));
     let places = table
         .header
-        .places_where(|title| has(&title.key, PARTS) && !has(&title.key, OTHERS));
+        .places_where(|title| title.has_part(PARTS) && !title.has_part(OTHERS));
     let holds_amounts = |place: &usize| {
         let cells = table.rows.iter().map(|row| row.cell(*place).trim());
         let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
@@ -275,7 +274,7 @@ pub(super) fn question_totals(
             .is_ok_and(|count: u32| count > 1)
     };
     let title = table.header.titles().nth(memory);
-    let title = title.filter(|title| TOTAL.split(' ').any(|part| title.key.contains(part)));
+    let title = title.filter(|title| title.has_part(TOTAL));
     if let Some(title) = title.filter(|_| table.rows.iter().any(stands_for_several)) {
         problems.say(
             code::DOUBTFUL_HOST,
@@ -326,11 +325,10 @@ pub(super) fn question_systems(table: &Table<'_>, problems: &mut Problems) {
 fn place_of_clusters(table: &Table<'_>, found: &[(Column, usize)]) -> Option<usize> {
     const PARTS: &str = "cluster pool farm hostgroup hagroup hagruppe hagrupo memberof gehortzu membrede failovergroup computegroup verbund parent klaster grappe кластер 集群 クラスタ";
     const OTHERS: &str = "storage disk size role version";
-    let has = |key: &str, parts: &str| parts.split(' ').any(|part| key.contains(part));
     let is_known = found.iter().any(|(column, _)| *column == Column::Cluster);
     let titles = table
         .header
-        .places_where(|title| has(&title.key, PARTS) && !has(&title.key, OTHERS));
+        .places_where(|title| title.has_part(PARTS) && !title.has_part(OTHERS));
     // “Belongs to”: “Cluster A”.
     let name_clusters = |place: &usize| {
         let cells = table.rows.iter().map(|row| row.cell(*place).trim());

@@ -13,7 +13,7 @@ use super::report::Problems;
 use super::rules::{Says, is_put};
 use super::sheet::Row;
 use super::split::Table;
-use super::vm_names::called;
+use super::vm_names::place_of;
 use crate::format::code;
 
 const HOST_NAME: &str = "kubernetes.io/hostname";
@@ -111,8 +111,7 @@ impl Found {
                 _ => continue,
             };
             let id = format!("{}/{name}", cell(row, "metadatanamespace"));
-            let called = called(&ClusterName::new(cluster), &id, &name);
-            if let Some(&place) = called.iter().find_map(|called| places.get(called)) {
+            if let Some(place) = place_of(places, &ClusterName::new(cluster), &id, &name) {
                 self.guests.push(columns.guest(row, place, cluster));
             }
         }

@@ -249,10 +249,9 @@ pub(super) fn has(title: &Title) -> bool {
 
 impl Meaning {
     fn is_of(&self, title: &Title) -> bool {
-        let says = |part| title.key.contains(part);
         if self.titles == RULES {
             // Fields within others are those of tools, whose rules are read.
-            !title.raw.contains('.') && RULES.split_whitespace().any(says)
+            !title.raw.contains('.') && title.has_part(RULES)
         } else {
             title.is_one_of(self.titles)
         }

@@ -20,16 +20,18 @@ const TITLES: &str = "\
 impl Table<'_> {
     /// The column that says of each VM which others it is kept apart from, if these say the same.
     pub(super) fn place_of_vms_apart(&self) -> Option<usize> {
+        if self.is_of_tool() || self.recognised() != Recognised::As(RowKind::Vms) {
+            return None;
+        }
         let name = self
             .header
             .place_of(VM_NAMES)
             .or(self.header.place("name"))?;
-        let are_vms = self.recognised() == Recognised::As(RowKind::Vms) && !self.is_of_tool();
-        let mut places = self
+        let place = self
             .header
-            .places_where(|title| title.has_part(TITLES))
-            .into_iter();
-        places.find(|_| are_vms).filter(|place| {
+            .titles()
+            .position(|title| title.has_part(TITLES));
+        place.filter(|place| {
             let rows = self.rows.iter();
             let groups = rows.map(|row| {
                 (

@@ -5,7 +5,7 @@
 //! fingerprint of its titles, and holds for the next file with the same ones.
 
 use super::cluster::Cluster;
-use super::columns::{Column, choices};
+use super::columns::{CHOICES, Column};
 use super::table::RowKind;
 use crate::model::PlatformId;
 
@@ -187,10 +187,10 @@ impl Options {
             .strip_prefix("column-")
             .and_then(|rest| rest.split_once('-'))
         {
-            let column = choices().find(|(_, key, _)| *key == value);
+            let column = CHOICES.iter().find(|(_, key, _)| *key == value);
             let mut tables = self.tables.iter_mut();
             let table = tables.find(|table| table.fingerprint == fingerprint);
-            if let (Some(table), Some((column, ..)), Ok(place)) = (table, column, place.parse())
+            if let (Some(table), Some(&(column, ..)), Ok(place)) = (table, column, place.parse())
                 && !table.columns.iter().any(|(_, known)| *known == place)
             {
                 table.columns.push((column, place));

@@ -105,9 +105,9 @@ fn of_maker(text: &str) -> Option<PlatformId> {
 
 /// Whether the hosts of a list run hypervisors of different makers, which are never one cluster.
 pub(super) fn are_several(table: &Table<'_>) -> bool {
-    let places = table.header.places_where(|title| {
-        title.key == "os" || TITLES.split(' ').any(|word| title.key.contains(word))
-    });
+    let places = table
+        .header
+        .places_where(|title| title.key == "os" || title.has_part(TITLES));
     let cells = table
         .rows
         .iter()

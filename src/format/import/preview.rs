@@ -4,7 +4,7 @@
 use super::assemble::assemble;
 use super::beside::beside;
 use super::choices::hosts;
-use super::columns::choices;
+use super::columns::CHOICES;
 use super::form::{Choice, Controls, Input, texts};
 use super::inventory::{Asked, Inventory, Standing, TableRecord};
 use super::options::{Options, Wanted};
@@ -193,9 +193,13 @@ fn mapping(table: &TableRecord, asked: &Asked) -> Controls {
         choice: Choice::One(texts(&kinds), kind.to_owned()),
     }];
     let mut fields = vec![(String::new(), "not read".to_owned())];
-    fields.extend(choices().map(|(_, key, title)| (key.to_owned(), title.to_owned())));
+    fields.extend(
+        CHOICES
+            .iter()
+            .map(|&(_, key, title)| (key.to_owned(), title.to_owned())),
+    );
     for (place, (title, column, first)) in asked.columns.iter().enumerate().take(MOST_COLUMNS) {
-        let key = choices().find(|(known, ..)| Some(*known) == *column);
+        let key = CHOICES.iter().find(|(known, ..)| Some(*known) == *column);
         inputs.push(Input {
             name: format!("column-{}-{place}", asked.fingerprint),
             label: match first.as_str() {
@@ -204,7 +208,7 @@ fn mapping(table: &TableRecord, asked: &Asked) -> Controls {
             },
             choice: Choice::One(
                 fields.clone(),
-                key.map_or(String::new(), |(_, key, _)| key.to_owned()),
+                key.map_or(String::new(), |&(_, key, _)| key.to_owned()),
             ),
         });
     }

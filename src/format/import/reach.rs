@@ -81,9 +81,9 @@ fn local_disks<'t>(table: &'t Table<'_>) -> Vec<&'t str> {
     const TITLES: &str =
         "datastore storage speicherort ablage lun volume pfad path stockage almacenamiento";
     const SHARED: &str = "clusterstorage";
-    let places = table.header.places_where(|title| {
-        title.unit.is_empty() && TITLES.split(' ').any(|part| title.key.contains(part))
-    });
+    let places = table
+        .header
+        .places_where(|title| title.unit.is_empty() && title.has_part(TITLES));
     let cells = |place: usize| table.rows.iter().map(move |row| row.cell(place).trim());
     let is_shared = |cell: &str| cell.to_lowercase().contains(SHARED);
     let local = places.into_iter().flat_map(|place| {

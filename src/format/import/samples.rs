@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::columns::Column;
 use super::sheet::{Row, Sheet};
 use super::table::{Header, Recognised, RowKind};
-use super::titles::folded;
+use super::titles::{compact, folded};
 use crate::units::read_decimal;
 
 /// With this a log of performance counters begins.
@@ -29,11 +29,11 @@ const WHEN: [&str; 12] = [
     "fecha",
     "ora",
 ];
-/// Words of titles that say what was in use.
 /// Parts of titles about processors, memory, and what is free of it.
 pub(super) const CPU: &str = "cpu proc";
 pub(super) const MEMORY: &str = "mem ram speicher geheugen";
 pub(super) const FREE: &str = "free avail frei verfugbar libre disponib";
+/// Words of titles that say what was in use.
 const USED: &str = "used usage util load last benutz belegt genutzt";
 
 /// The list with a row for each server; any other sheet as it is.
@@ -193,9 +193,11 @@ fn of_counters(sheet: &Sheet) -> Option<Sheet> {
 fn of_moments(sheet: &Sheet) -> Option<Sheet> {
     let mut rows = sheet.rows().filter(|row| !row.is_blank());
     let first = rows.next()?;
-    let header = Header::new(&first);
-    let when = header.places_where(|title| WHEN.contains(&title.key.as_str()));
-    if when.is_empty() || header.recognised() != Recognised::As(RowKind::Hosts) {
+    let when = first.cells().enumerate();
+    let when = when.filter(|(_, title)| WHEN.contains(&compact(title).as_str()));
+    let when: Vec<usize> = when.map(|(place, _)| place).collect();
+    let header = (!when.is_empty()).then(|| Header::new(&first))?;
+    if header.recognised() != Recognised::As(RowKind::Hosts) {
         return None;
     }
     let (columns, _) = header.columns(RowKind::Hosts);

@@ -40,22 +40,22 @@ pub(super) fn columns(sheet: &Sheet) -> Vec<Range<usize>> {
     columns
 }
 
-/// Where the lists begin among titles that empty cells keep apart.
+/// Where the lists begin among titles that empty cells keep apart; nowhere if no cell does.
 fn starts(titles: &[&str], is_list: impl Fn(&Range<usize>) -> bool) -> Vec<usize> {
     let is_blank = |place: usize| {
         titles
             .get(place)
             .is_none_or(|title| title.trim().is_empty())
     };
-    let mut starts = Vec::new();
+    let mut runs = Vec::new();
     let mut start = 0;
-    for place in 0..=titles.len() {
-        if is_blank(place) {
-            if start < place && is_list(&(start..place)) {
-                starts.push(start);
-            }
-            start = place + 1;
-        }
+    for place in (0..=titles.len()).filter(|place| is_blank(*place)) {
+        runs.extend((start < place).then_some(start..place));
+        start = place + 1;
     }
-    starts
+    if runs.len() < 2 {
+        return Vec::new();
+    }
+    runs.retain(is_list);
+    runs.into_iter().map(|run| run.start).collect()
 }

@@ -274,11 +274,10 @@ pub(super) fn gather_text(
         });
     }
     // YAML is labelled lines, too, but with objects in objects.
-    if let Some(problem) = console::advice(text).filter(|_| {
-        ["apiVersion:", "+--", "Cluster information"]
-            .iter()
-            .any(|start| trimmed.starts_with(start))
-    }) {
+    let starts = ["apiVersion:", "+--", "Cluster information"];
+    if starts.iter().any(|start| trimmed.starts_with(start))
+        && let Some(problem) = console::advice(text)
+    {
         return Err(problem);
     }
     if let Some(sheets) = labelled::sheets(name, text)? {
@@ -371,7 +370,9 @@ fn gather_list(name: &str, text: &str, tell: &mut dyn FnMut(u64)) -> Result<Gath
     {
         return Ok(found);
     }
-    if let Some(listed) = console::advice(text).filter(|_| header.is_none()) {
+    if header.is_none()
+        && let Some(listed) = console::advice(text)
+    {
         return Err(listed);
     }
     let unknown = || super::unknown_kind(super::kind_of_text(text.trim()));

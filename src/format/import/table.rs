@@ -4,8 +4,8 @@
 //! holds for its column.
 
 use super::columns::{
-    Column, HOST_COLUMNS, HOST_NAMES, ONLY_HOSTS, ONLY_VMS, SERVER_NAMES, VM_COLUMNS, VM_NAMES,
-    listed, with_titles,
+    Column, Columns, HOST_COLUMNS, HOST_NAMES, ONLY_HOSTS, ONLY_VMS, SERVER_NAMES, VM_COLUMNS,
+    VM_NAMES, listed,
 };
 use super::sheet::Row;
 use super::titles::Title;
@@ -101,7 +101,7 @@ impl Header {
     /// The titles with those of the row below, where people write two: “CPU” above “Sockets” and “Cores”.
     pub(super) fn with_row_below(&self, row: &Row<'_>) -> Header {
         let is_column = |title: &Title| {
-            let mut known = with_titles(HOST_COLUMNS).chain(with_titles(VM_COLUMNS));
+            let mut known = HOST_COLUMNS.iter().chain(VM_COLUMNS);
             known.any(|(_, titles)| title.says(titles))
         };
         let mut above = "";
@@ -289,22 +289,22 @@ impl Header {
 
     /// Whether the rows below are hosts, VMs, or nothing known.
     pub(super) fn recognised(&self) -> Recognised {
-        let has_memory = self.has_memory();
         let is_named = self.has("name");
         let names_hosts = self.has(HOST_NAMES);
-        let only_vms = self.has(ONLY_VMS);
+        if self.has(VM_NAMES) || is_named && names_hosts {
+            return Recognised::As(RowKind::Vms);
+        }
+        let only_vms = is_named && self.has(ONLY_VMS);
         let only_hosts = self.has(ONLY_HOSTS);
         match () {
-            () if self.has(VM_NAMES) => Recognised::As(RowKind::Vms),
-            () if is_named && names_hosts => Recognised::As(RowKind::Vms),
             // A list of VMs whose names were taken out.
             () if names_hosts && !only_hosts && self.has("template, id vm") => {
                 Recognised::As(RowKind::Vms)
             }
             () if names_hosts => Recognised::As(RowKind::Hosts),
-            () if is_named && only_vms && !only_hosts => Recognised::As(RowKind::Vms),
+            () if only_vms && !only_hosts => Recognised::As(RowKind::Vms),
             () if is_named && only_hosts && !only_vms => Recognised::As(RowKind::Hosts),
-            () if is_named && has_memory => Recognised::Ambiguous,
+            () if is_named && self.has_memory() => Recognised::Ambiguous,
             () => Recognised::No,
         }
     }
@@ -378,19 +378,30 @@ impl Header {
         (found, ignored)
     }
 
-    pub(super) fn found(
+    /// The places of columns, in the order of preference; `is` says whether a title is one of some.
+    pub(super) fn places_of(
         &self,
-        columns: &str,
+        columns: impl Iterator<Item = &'static (Column, &'static str)>,
         is: fn(&Title, &str) -> bool,
-    ) -> (Vec<(Column, usize)>, Vec<&str>) {
-        let mut found: Vec<(Column, usize)> = Vec::new();
-        for (column, titles) in with_titles(columns) {
-            for word in listed(titles) {
-                let places = self.titles.iter().enumerate();
-                let matching = places.filter(|(_, title)| is(title, word));
-                found.extend(matching.map(|(place, _)| (column, place)));
+    ) -> Vec<(Column, usize)> {
+        let mut found = Vec::new();
+        for &(column, titles) in columns {
+            let places = self.places_where(|title| is(title, titles));
+            for word in listed(titles).take_while(|_| !places.is_empty()) {
+                let matching = places.iter().filter(|&&at| is(&self.titles[at], word));
+                found.extend(matching.map(|&place| (column, place)));
             }
         }
+        found
+    }
+
+    /// The places of columns, and the titles of others.
+    pub(super) fn found(
+        &self,
+        columns: Columns,
+        is: fn(&Title, &str) -> bool,
+    ) -> (Vec<(Column, usize)>, Vec<&str>) {
+        let found = self.places_of(columns.iter(), is);
         let is_read = |place: usize| found.iter().any(|&(_, read)| read == place);
         let titles = self.titles.iter().enumerate();
         let ignored = titles
@@ -458,8 +469,9 @@ impl Header {
     }
 
     /// Whether it has one of these columns, by the titles that a table of words gives them.
-    fn has_one_of(&self, columns: &str, wanted: &[Column]) -> bool {
-        with_titles(columns).any(|(column, titles)| wanted.contains(&column) && self.has(titles))
+    fn has_one_of(&self, columns: Columns, wanted: &[Column]) -> bool {
+        let mut columns = columns.iter();
+        columns.any(|(column, titles)| wanted.contains(column) && self.has(titles))
     }
 
     /// Whether it has what only hosts have: VMs have cores as well.

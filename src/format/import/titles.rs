@@ -12,7 +12,7 @@
 use std::sync::LazyLock;
 
 use super::columns::listed;
-use super::vocabulary::{WORDS, is_one_of};
+use super::vocabulary::{WORDS, contains, has_part, is_one_of};
 use crate::base::Lookup;
 
 /// The title of a column.
@@ -82,21 +82,24 @@ impl Title {
     /// Whether the title says the same as one of these phrases, in any order: `memory, host memory`.
     pub(super) fn says(&self, phrases: &str) -> bool {
         // Each title is asked about every phrase of every column, and says hardly any of them.
-        let may_be = self
-            .words
-            .first()
-            .is_some_and(|word| phrases.contains(word));
-        may_be
+        let mut own = self.words.iter();
+        self.says_anything()
+            && own.all(|word| contains(phrases, word))
             && listed(phrases).any(|phrase| {
-                let mut words = phrase.split_ascii_whitespace();
-                words.clone().count() == self.words.len()
-                    && words.all(|word| self.words.contains(&word))
+                let words = phrase.split_ascii_whitespace();
+                words.clone().all(|word| self.words.contains(&word))
+                    && words.count() == self.words.len()
             })
+    }
+
+    /// Whether the title's key is one of these: `maxmem, memory`.
+    pub(super) fn has_key(&self, keys: &str) -> bool {
+        contains(keys, &self.key) && listed(keys).any(|key| key == self.key)
     }
 
     /// Whether the title's key contains one of these parts.
     pub(super) fn has_part(&self, parts: &str) -> bool {
-        parts.split(' ').any(|part| self.key.contains(part))
+        has_part(&self.key, parts)
     }
 
     /// Whether the title's key is one of these words.

@@ -6,8 +6,11 @@ use super::columns::Column;
 use super::formats;
 use super::inventory::{Inventory, TableRecord};
 use super::report::{left_out, refusal};
+use super::sheet::Row;
 use super::source::{Source, Sources};
 use super::table::{Header, RowKind};
+use super::titles::compact;
+use super::vocabulary::is_one_of;
 use crate::base::problem::{Place, Problem, Severity};
 use crate::format::code;
 
@@ -23,19 +26,19 @@ impl Source {
     /// Whether nothing is read of it: only its titles were unpacked, or all of it is about parts of hosts and VMs.
     pub(super) fn is_unread(&self) -> bool {
         let mut rows = self.sheet.rows();
-        let is_about_parts = rows
-            .next()
-            .is_some_and(|row| is_about_parts(&Header::new(&row)));
+        let is_about_parts = rows.next().is_some_and(|row| is_about_parts(&row));
         // People join files to one.
         let is_title = |cell: &str| cell.eq_ignore_ascii_case("VI SDK Server");
         self.sheet.is_unread || is_about_parts && !rows.any(|row| row.cells().any(is_title))
     }
 }
 
-fn is_about_parts(header: &Header) -> bool {
-    header.has_key("visdkserver, rvtoolsversion")
-        && header.has_key(OF_PARTS)
-        && formats::recognised(header).is_empty()
+fn is_about_parts(titles: &Row<'_>) -> bool {
+    let is_of_rvtools = |title| is_one_of(&compact(title), "visdkserver rvtoolsversion");
+    titles.cells().any(is_of_rvtools) && {
+        let header = Header::new(titles);
+        header.has_key(OF_PARTS) && formats::recognised(&header).is_empty()
+    }
 }
 
 impl Inventory {
@@ -160,14 +163,15 @@ fn says_lacking(source: &Source, (of, what, column): Lacking) -> Problem {
 type Lacking = (RowKind, &'static str, &'static str);
 
 fn lacking(source: &Source) -> Option<Lacking> {
-    let header = Header::new(&source.sheet.rows().next()?);
+    let titles = source.sheet.rows().next()?;
+    let header = Header::new(&titles);
     let has = |column| {
         let (found, _) = header.columns(RowKind::Vms);
         found.iter().any(|(known, _)| *known == column)
     };
     let are_vms = header.recognised() == super::table::Recognised::As(RowKind::Vms);
     match formats::nearly(&header) {
-        _ if is_about_parts(&header) => None,
+        _ if is_about_parts(&titles) => None,
         Some((format, missing)) => Some((format.rows, format.name, missing)),
         None if are_vms && has(Column::Vcpus) => {
             Some((RowKind::Vms, "a list of VMs", "Memory (GiB)"))

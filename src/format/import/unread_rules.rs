@@ -196,9 +196,6 @@ fn unread_places(table: &Table<'_>) -> Vec<usize> {
         return Vec::new();
     }
     table.unread_places(|title| {
-        let mut others = OF_OTHERS.split_whitespace();
-        !others.any(|part| title.key.contains(part))
-            && !meanings::has(title)
-            && !title.raw.is_empty()
+        !title.has_part(OF_OTHERS) && !meanings::has(title) && !title.raw.is_empty()
     })
 }

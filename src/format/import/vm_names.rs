@@ -2,11 +2,12 @@
 
 use super::cluster::ClusterName;
 use super::columns::Column;
+use super::inventory::Places;
 use super::list::Entry;
 
 /// A VM's reference with the vCenter that has given it.
 pub(super) fn of_source(cluster: &ClusterName, id: &str) -> String {
-    format!("{}\0id {id}", cluster.source)
+    [&cluster.source, "\0id ", id].concat()
 }
 
 /// A VM's name with the name, the datacenter and the vCenter of its cluster.
@@ -16,19 +17,25 @@ pub(super) fn of_cluster(cluster: &ClusterName, name: &str) -> String {
         datacenter,
         source,
     } = cluster;
-    format!("{source}\0{datacenter}\0{cluster}\0{name}")
+    [source, datacenter, cluster, name].join("\0")
 }
 
-/// What a VM may go by among the places of all, the surest first: another cluster may have the same
-/// names and references.
-pub(super) fn called(cluster: &ClusterName, id: &str, name: &str) -> [String; 5] {
-    [
-        of_cluster(cluster, &format!("id {id}")),
-        of_source(cluster, id),
-        format!("id {id}"),
-        of_cluster(cluster, name),
-        name.to_owned(),
-    ]
+/// Where a VM is among all, by what it may go by, the surest first: another cluster may have the same names and
+/// references.
+pub(super) fn place_of(
+    places: &Places,
+    cluster: &ClusterName,
+    id: &str,
+    name: &str,
+) -> Option<u32> {
+    let reference = ["id ", id].concat();
+    let place = places
+        .get(&of_cluster(cluster, &reference))
+        .or_else(|| places.get(&of_source(cluster, id)))
+        .or_else(|| places.get(&reference))
+        .or_else(|| places.get(&of_cluster(cluster, name)))
+        .or_else(|| places.get(name));
+    place.copied()
 }
 
 /// What other tables call the VM of a row: its reference, or its name with what tells it from others.

@@ -4,8 +4,27 @@
 pub(super) fn is_one_of(word: &str, words: &str) -> bool {
     // Cells are asked about many lists, and stand in hardly any: searching is faster than splitting.
     !word.is_empty()
-        && words.contains(word)
+        && contains(words, word)
         && words.split_ascii_whitespace().any(|known| known == word)
+}
+
+/// Whether a text contains one of these words.
+pub(super) fn has_part(text: &str, parts: &str) -> bool {
+    let mut parts = parts.split_ascii_whitespace();
+    parts.any(|part| contains(text, part))
+}
+
+/// What `str::contains` says. In short texts that compares the whole part at every place, which took a fifth of the
+/// time of reading a small list.
+#[inline]
+pub(super) fn contains(text: &str, part: &str) -> bool {
+    const SHORT: usize = 48;
+    let (bytes, wanted) = (text.as_bytes(), part.as_bytes());
+    if wanted.is_empty() || bytes.len() > wanted.len() + SHORT {
+        return text.contains(part);
+    }
+    let mut places = bytes.windows(wanted.len());
+    places.any(|at| at.first() == wanted.first() && at.last() == wanted.last() && at == wanted)
 }
 
 /// What the words of titles mean: the word of the tables of columns, and how tools and people

@@ -147,6 +147,9 @@ fn fragment(text: &str) -> Option<String> {
         if let Some((_, after)) = text.rsplit_once('#') {
             return begins_with_payload(&percent_decoded(after));
         }
+        if !text.contains('%') {
+            break;
+        }
         text = percent_decoded(&text);
     }
     None

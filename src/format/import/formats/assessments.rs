@@ -5,6 +5,7 @@
 //! Application Discovery Service and Migration Evaluator.
 
 use super::Format;
+use crate::format::import::columns::Column::*;
 use crate::format::import::table::RowKind;
 
 pub(super) const FORMATS: &[Format] = &[
@@ -12,7 +13,12 @@ pub(super) const FORMATS: &[Format] = &[
         name: "machines that Azure Migrate has assessed",
         rows: RowKind::Vms,
         needs: "machine; azurevmreadiness, recommendedsize; cores; memory",
-        reads: "Name: machine; Memory: memory; Vcpus: cores; CurrentHost: vmhost",
+        reads: &[
+            (Name, "machine"),
+            (Memory, "memory"),
+            (Vcpus, "cores"),
+            (CurrentHost, "vmhost"),
+        ],
         memory: "mib",
         ..Format::ANY
     },
@@ -20,7 +26,7 @@ pub(super) const FORMATS: &[Format] = &[
         name: "servers for Azure Migrate",
         rows: RowKind::Vms,
         needs: "servername; cores; memory; osname",
-        reads: "Name: servername; Memory: memory; Vcpus: cores",
+        reads: &[(Name, "servername"), (Memory, "memory"), (Vcpus, "cores")],
         memory: "mib",
         ..Format::ANY
     },
@@ -28,8 +34,13 @@ pub(super) const FORMATS: &[Format] = &[
         name: "machines for Google's Migration Center",
         rows: RowKind::Vms,
         needs: "machinename; allocatedprocessorcorecount; memory",
-        reads: "Id: machineid; Name: machinename; Memory: memory; \
-                Vcpus: allocatedprocessorcorecount; Power: machinestatus",
+        reads: &[
+            (Id, "machineid"),
+            (Name, "machinename"),
+            (Memory, "memory"),
+            (Vcpus, "allocatedprocessorcorecount"),
+            (Power, "machinestatus"),
+        ],
         memory: "gib",
         ..Format::ANY
     },
@@ -37,8 +48,11 @@ pub(super) const FORMATS: &[Format] = &[
         name: "servers for AWS Application Discovery",
         rows: RowKind::Vms,
         needs: "hostname, vmwarevmname; ramtotalsize; cpunumberofcores, cpunumberoflogicalcores",
-        reads: "Name: vmwarevmname, hostname; Memory: ramtotalsize; \
-                Vcpus: cpunumberoflogicalcores, cpunumberofcores",
+        reads: &[
+            (Name, "vmwarevmname, hostname"),
+            (Memory, "ramtotalsize"),
+            (Vcpus, "cpunumberoflogicalcores, cpunumberofcores"),
+        ],
         memory: "mib",
         ..Format::ANY
     },
@@ -46,7 +60,12 @@ pub(super) const FORMATS: &[Format] = &[
         name: "servers for AWS Migration Evaluator",
         rows: RowKind::Vms,
         needs: "servername; cpucores; memory; isvirtual",
-        reads: "Name: servername; Memory: memory; Vcpus: cpucores; CurrentHost: hypervisorname",
+        reads: &[
+            (Name, "servername"),
+            (Memory, "memory"),
+            (Vcpus, "cpucores"),
+            (CurrentHost, "hypervisorname"),
+        ],
         memory: "mib",
         ..Format::ANY
     },

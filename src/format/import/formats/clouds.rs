@@ -6,6 +6,7 @@
 //! `onevm list`.
 
 use super::Format;
+use crate::format::import::columns::Column::*;
 use crate::format::import::table::RowKind;
 use crate::model::PlatformId;
 
@@ -16,8 +17,14 @@ pub(super) const FORMATS: &[Format] = &[
         name: "hypervisors of OpenStack",
         rows: RowKind::Hosts,
         needs: "hypervisorhostname; vcpus; memory",
-        reads: "Id: id; Name: hypervisorhostname; Memory: memory; Threads: vcpus; \
-                HostState: state; Enabled: status",
+        reads: &[
+            (Id, "id"),
+            (Name, "hypervisorhostname"),
+            (Memory, "memory"),
+            (Threads, "vcpus"),
+            (HostState, "state"),
+            (Enabled, "status"),
+        ],
         memory: "mib",
         ..KVM
     },
@@ -25,7 +32,7 @@ pub(super) const FORMATS: &[Format] = &[
         name: "compute services of OpenStack",
         rows: RowKind::HostFacts,
         needs: "binary; host; status; state",
-        reads: "Name: host; Enabled: status; Live: state",
+        reads: &[(Name, "host"), (Enabled, "status"), (Live, "state")],
         only: "binary: nova-compute",
         ..KVM
     },
@@ -33,9 +40,18 @@ pub(super) const FORMATS: &[Format] = &[
         name: "servers of OpenStack",
         rows: RowKind::Vms,
         needs: "name; flavorram; flavorvcpus",
-        reads: "Id: id; Name: name; Memory: flavorram; Vcpus: flavorvcpus; Disk: flavordisk; \
-                Power: status; CurrentHost: osextsrvattrhypervisorhostname, osextsrvattrhost, \
-                hypervisorhostname",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "flavorram"),
+            (Vcpus, "flavorvcpus"),
+            (Disk, "flavordisk"),
+            (Power, "status"),
+            (
+                CurrentHost,
+                "osextsrvattrhypervisorhostname, osextsrvattrhost, hypervisorhostname",
+            ),
+        ],
         memory: "mib",
         ..KVM
     },
@@ -44,8 +60,16 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::Vms,
         needs: "name; status; flavorname, flavorid, flavor; \
                 networks, imagename, image, imageid, osextsrvattrhost, tenantid",
-        reads: "Id: id; Name: name; SizeName: flavorid, flavorname, flavor; Power: status; \
-                CurrentHost: osextsrvattrhypervisorhostname, osextsrvattrhost, host",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (SizeName, "flavorid, flavorname, flavor"),
+            (Power, "status"),
+            (
+                CurrentHost,
+                "osextsrvattrhypervisorhostname, osextsrvattrhost, host",
+            ),
+        ],
         memory: "mib",
         ..KVM
     },
@@ -53,14 +77,22 @@ pub(super) const FORMATS: &[Format] = &[
         name: "server groups of OpenStack",
         rows: RowKind::Rules,
         needs: "name; policy, policies; members",
-        reads: "Name: name; KeepTogether: policy, policies; Members: members",
+        reads: &[
+            (Name, "name"),
+            (KeepTogether, "policy, policies"),
+            (Members, "members"),
+        ],
         ..KVM
     },
     Format {
         name: "affinity groups of oVirt",
         rows: RowKind::Rules,
         needs: "name; positive; vmsvm",
-        reads: "Name: name; KeepTogether: positive; Members: vmsvm",
+        reads: &[
+            (Name, "name"),
+            (KeepTogether, "positive"),
+            (Members, "vmsvm"),
+        ],
         ..KVM
     },
     Format {
@@ -68,7 +100,13 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::Sizes,
         needs: "name; ram; vcpus; \
                 ispublic, ephemeral, rxtxfactor, osflavoraccessispublic, osflvextdataephemeral",
-        reads: "Id: id; Name: name; Memory: ram; Disk: disk; Vcpus: vcpus",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "ram"),
+            (Disk, "disk"),
+            (Vcpus, "vcpus"),
+        ],
         memory: "mib",
         ..KVM
     },
@@ -76,9 +114,17 @@ pub(super) const FORMATS: &[Format] = &[
         name: "hosts of oVirt",
         rows: RowKind::Hosts,
         needs: "name; memory; cputopologycores; cpuspeed, maxschedulingmemory, summarytotal",
-        reads: "Id: id; Name: name; Memory: memory; Sockets: cputopologysockets; \
-                CoresPerSocket: cputopologycores; ThreadsPerCore: cputopologythreads; \
-                Clock: cpuspeed; HostState: status; Cluster: clustername, clusterid",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "memory"),
+            (Sockets, "cputopologysockets"),
+            (CoresPerSocket, "cputopologycores"),
+            (ThreadsPerCore, "cputopologythreads"),
+            (Clock, "cpuspeed"),
+            (HostState, "status"),
+            (Cluster, "clustername, clusterid"),
+        ],
         memory: "b",
         ..KVM
     },
@@ -86,11 +132,19 @@ pub(super) const FORMATS: &[Format] = &[
         name: "VMs of oVirt",
         rows: RowKind::Vms,
         needs: "name; memory; cputopologycores",
-        reads: "Id: id; Name: name; Memory: memory; Sockets: cputopologysockets; \
-                CoresPerSocket: cputopologycores; ThreadsPerCore: cputopologythreads; \
-                Power: status; HighlyAvailable: highavailabilityenabled; \
-                CurrentHost: hostid, hostname; PossibleOwners: placementpolicyhostshost; \
-                Cluster: clustername, clusterid",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "memory"),
+            (Sockets, "cputopologysockets"),
+            (CoresPerSocket, "cputopologycores"),
+            (ThreadsPerCore, "cputopologythreads"),
+            (Power, "status"),
+            (HighlyAvailable, "highavailabilityenabled"),
+            (CurrentHost, "hostid, hostname"),
+            (PossibleOwners, "placementpolicyhostshost"),
+            (Cluster, "clustername, clusterid"),
+        ],
         memory: "b",
         ..KVM
     },
@@ -100,12 +154,21 @@ pub(super) const FORMATS: &[Format] = &[
         needs: "metadataname; spectemplatespecdomainmemoryguest, \
                 spectemplatespecdomainresourcesrequestsmemory, \
                 spectemplatespecdomainresourceslimitsmemory, specinstancetypename",
-        reads: "Namespace: metadatanamespace; Name: metadataname; Memory: \
-                spectemplatespecdomainmemoryguest, spectemplatespecdomainresourcesrequestsmemory, \
-                spectemplatespecdomainresourceslimitsmemory; SizeName: specinstancetypename; \
-                Sockets: spectemplatespecdomaincpusockets; \
-                CoresPerSocket: spectemplatespecdomaincpucores; \
-                ThreadsPerCore: spectemplatespecdomaincputhreads; Power: statusprintablestatus",
+        reads: &[
+            (Namespace, "metadatanamespace"),
+            (Name, "metadataname"),
+            (
+                Memory,
+                "spectemplatespecdomainmemoryguest, \
+                     spectemplatespecdomainresourcesrequestsmemory, \
+                     spectemplatespecdomainresourceslimitsmemory",
+            ),
+            (SizeName, "specinstancetypename"),
+            (Sockets, "spectemplatespecdomaincpusockets"),
+            (CoresPerSocket, "spectemplatespecdomaincpucores"),
+            (ThreadsPerCore, "spectemplatespecdomaincputhreads"),
+            (Power, "statusprintablestatus"),
+        ],
         memory: "b",
         only: "kind: VirtualMachine",
         ..KVM
@@ -116,10 +179,19 @@ pub(super) const FORMATS: &[Format] = &[
         needs: "metadataname; spectemplatespecdomainmemoryguest, \
                 spectemplatespecdomainresourcesrequestsmemory, \
                 spectemplatespecdomainresourceslimitsmemory, specinstancetypename; statusnodename",
-        reads: "Namespace: metadatanamespace; Name: metadataname; Memory: specdomainmemoryguest, \
-                specdomainresourcesrequestsmemory, specdomainresourceslimitsmemory; \
-                Sockets: specdomaincpusockets; CoresPerSocket: specdomaincpucores; \
-                ThreadsPerCore: specdomaincputhreads; CurrentHost: statusnodename",
+        reads: &[
+            (Namespace, "metadatanamespace"),
+            (Name, "metadataname"),
+            (
+                Memory,
+                "specdomainmemoryguest, specdomainresourcesrequestsmemory, \
+                     specdomainresourceslimitsmemory",
+            ),
+            (Sockets, "specdomaincpusockets"),
+            (CoresPerSocket, "specdomaincpucores"),
+            (ThreadsPerCore, "specdomaincputhreads"),
+            (CurrentHost, "statusnodename"),
+        ],
         memory: "b",
         only: "kind: VirtualMachineInstance",
         ..KVM
@@ -129,11 +201,20 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::Vms,
         needs: "metadataname; specdomainmemoryguest, specdomainresourcesrequestsmemory, \
                 specdomainresourceslimitsmemory",
-        reads: "Namespace: metadatanamespace; Name: metadataname; Memory: specdomainmemoryguest, \
-                specdomainresourcesrequestsmemory, specdomainresourceslimitsmemory; \
-                Sockets: specdomaincpusockets; CoresPerSocket: specdomaincpucores; \
-                ThreadsPerCore: specdomaincputhreads; Power: statusphase; \
-                CurrentHost: statusnodename",
+        reads: &[
+            (Namespace, "metadatanamespace"),
+            (Name, "metadataname"),
+            (
+                Memory,
+                "specdomainmemoryguest, specdomainresourcesrequestsmemory, \
+                     specdomainresourceslimitsmemory",
+            ),
+            (Sockets, "specdomaincpusockets"),
+            (CoresPerSocket, "specdomaincpucores"),
+            (ThreadsPerCore, "specdomaincputhreads"),
+            (Power, "statusphase"),
+            (CurrentHost, "statusnodename"),
+        ],
         memory: "b",
         only: "kind: VirtualMachineInstance",
         ..KVM
@@ -142,7 +223,11 @@ pub(super) const FORMATS: &[Format] = &[
         name: "instance types of KubeVirt",
         rows: RowKind::Sizes,
         needs: "metadataname; specmemoryguest; speccpuguest",
-        reads: "Name: metadataname; Memory: specmemoryguest; Vcpus: speccpuguest",
+        reads: &[
+            (Name, "metadataname"),
+            (Memory, "specmemoryguest"),
+            (Vcpus, "speccpuguest"),
+        ],
         memory: "b",
         only: "kind: VirtualMachineClusterInstancetype, VirtualMachineInstancetype",
         ..KVM
@@ -151,8 +236,13 @@ pub(super) const FORMATS: &[Format] = &[
         name: "nodes of Kubernetes",
         rows: RowKind::Hosts,
         needs: "metadataname; statuscapacitymemory; statuscapacitycpu",
-        reads: "Name: metadataname; Memory: statuscapacitymemory; Threads: statuscapacitycpu; \
-                Maintenance: specunschedulable; NodeConditions: statusconditions, spectaints",
+        reads: &[
+            (Name, "metadataname"),
+            (Memory, "statuscapacitymemory"),
+            (Threads, "statuscapacitycpu"),
+            (Maintenance, "specunschedulable"),
+            (NodeConditions, "statusconditions, spectaints"),
+        ],
         memory: "b",
         only: "kind: Node",
         ..KVM
@@ -161,9 +251,17 @@ pub(super) const FORMATS: &[Format] = &[
         name: "hosts of CloudStack",
         rows: RowKind::Hosts,
         needs: "name; cpunumber; memorytotal",
-        reads: "Id: id; Name: name; Memory: memorytotal; Threads: cpunumber; Clock: cpuspeed; \
-                HostState: state, resourcestate; Cluster: clustername, clusterid; Datacenter: zonename; \
-                Source: clusterid",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "memorytotal"),
+            (Threads, "cpunumber"),
+            (Clock, "cpuspeed"),
+            (HostState, "state, resourcestate"),
+            (Cluster, "clustername, clusterid"),
+            (Datacenter, "zonename"),
+            (Source, "clusterid"),
+        ],
         memory: "b",
         only: "type: Routing",
         ..KVM
@@ -172,9 +270,17 @@ pub(super) const FORMATS: &[Format] = &[
         name: "VMs of CloudStack",
         rows: RowKind::Vms,
         needs: "name; cpunumber; memory; haenable, serviceofferingid, serviceofferingname",
-        reads: "Id: id; Name: name, displayname; Memory: memory; Vcpus: cpunumber; Power: state; \
-                HighlyAvailable: haenable; Groups: affinitygroup; CurrentHost: hostname, hostid; \
-                Datacenter: zonename",
+        reads: &[
+            (Id, "id"),
+            (Name, "name, displayname"),
+            (Memory, "memory"),
+            (Vcpus, "cpunumber"),
+            (Power, "state"),
+            (HighlyAvailable, "haenable"),
+            (Groups, "affinitygroup"),
+            (CurrentHost, "hostname, hostid"),
+            (Datacenter, "zonename"),
+        ],
         memory: "mib",
         ..KVM
     },
@@ -182,9 +288,14 @@ pub(super) const FORMATS: &[Format] = &[
         name: "hosts of OpenNebula",
         rows: RowKind::Hosts,
         needs: "name; hostsharetotalmem, hostsharemaxmem; hostsharetotalcpu, hostsharemaxcpu",
-        reads: "Id: id; Name: name; Memory: hostsharetotalmem, hostsharemaxmem; \
-                CpuPercent: hostsharetotalcpu, hostsharemaxcpu; NebulaHost: state; \
-                Cluster: cluster, clusterid",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "hostsharetotalmem, hostsharemaxmem"),
+            (CpuPercent, "hostsharetotalcpu, hostsharemaxcpu"),
+            (NebulaHost, "state"),
+            (Cluster, "cluster, clusterid"),
+        ],
         memory: "kib",
         ..KVM
     },
@@ -192,8 +303,14 @@ pub(super) const FORMATS: &[Format] = &[
         name: "VMs of OpenNebula",
         rows: RowKind::Vms,
         needs: "name; templatememory; state",
-        reads: "Id: id; Name: name; Memory: templatememory; Vcpus: templatevcpu; NebulaVm: state; \
-                CurrentHost: historyrecordshistoryhostname",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "templatememory"),
+            (Vcpus, "templatevcpu"),
+            (NebulaVm, "state"),
+            (CurrentHost, "historyrecordshistoryhostname"),
+        ],
         memory: "mib",
         ..KVM
     },
@@ -201,14 +318,14 @@ pub(super) const FORMATS: &[Format] = &[
         name: "clusters of oVirt",
         rows: RowKind::Clusters,
         needs: "id; name; virtservice, threadsascores, ballooningenabled",
-        reads: "Id: id; Name: name",
+        reads: &[(Id, "id"), (Name, "name")],
         ..KVM
     },
     Format {
         name: "clusters of CloudStack",
         rows: RowKind::Clusters,
         needs: "id; name; allocationstate; hypervisortype",
-        reads: "Id: id; Name: name",
+        reads: &[(Id, "id"), (Name, "name")],
         ..KVM
     },
 ];

@@ -6,6 +6,7 @@
 //! the cmdlets with spaces and its own unit, so it needs no table of its own.
 
 use super::Format;
+use crate::format::import::columns::Column::*;
 use crate::format::import::table::RowKind;
 use crate::model::PlatformId;
 
@@ -17,7 +18,7 @@ pub(super) const FORMATS: &[Format] = &[
         name: "checkpoints of Hyper-V",
         rows: RowKind::VmFacts,
         needs: "vmname; snapshottype",
-        reads: "Name: vmname",
+        reads: &[(Name, "vmname")],
         ..HYPER_V
     },
     Format {
@@ -25,11 +26,18 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::Hosts,
         needs: "name, fqdn, fullyqualifieddomainname, computername; totalmemory; \
                 corespercpu, hostcluster, memoryreserve; logicalcpucount, physicalcpucount",
-        reads: "Name: name, fqdn, fullyqualifieddomainname, computername; Memory: totalmemory; \
-                Sockets: physicalcpucount; CoresPerSocket: corespercpu; Threads: logicalcpucount; \
-                Reserve: memoryreserve; OtherState: overallstate; CommunicationState: communicationstate; \
-                Maintenance: maintenancehost; \
-                Cluster: hostclustername, hostcluster",
+        reads: &[
+            (Name, "name, fqdn, fullyqualifieddomainname, computername"),
+            (Memory, "totalmemory"),
+            (Sockets, "physicalcpucount"),
+            (CoresPerSocket, "corespercpu"),
+            (Threads, "logicalcpucount"),
+            (Reserve, "memoryreserve"),
+            (OtherState, "overallstate"),
+            (CommunicationState, "communicationstate"),
+            (Maintenance, "maintenancehost"),
+            (Cluster, "hostclustername, hostcluster"),
+        ],
         memory: "b",
         ..HYPER_V
     },
@@ -38,12 +46,23 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::Vms,
         needs: "name; cpucount; memory; \
                 ishighlyavailable, virtualmachinestate, memoryassigned, vmhost",
-        reads: "Id: vmid, id; Name: name; Memory: memory; Dynamic: dynamicmemoryenabled; \
-                Startup: memory; Minimum: dynamicmemoryminimum; Maximum: dynamicmemorymaximum; \
-                Assigned: memoryassigned; Vcpus: cpucount; DiskUsed: totalsize; \
-                PowerScvmm: statusstring, virtualmachinestate, status; \
-                HighlyAvailable: ishighlyavailable; Priority: havmpriority; \
-                AntiAffinity: availabilitysetnames; CurrentHost: hostname, vmhost, vmhostname",
+        reads: &[
+            (Id, "vmid, id"),
+            (Name, "name"),
+            (Memory, "memory"),
+            (Dynamic, "dynamicmemoryenabled"),
+            (Startup, "memory"),
+            (Minimum, "dynamicmemoryminimum"),
+            (Maximum, "dynamicmemorymaximum"),
+            (Assigned, "memoryassigned"),
+            (Vcpus, "cpucount"),
+            (DiskUsed, "totalsize"),
+            (PowerScvmm, "statusstring, virtualmachinestate, status"),
+            (HighlyAvailable, "ishighlyavailable"),
+            (Priority, "havmpriority"),
+            (AntiAffinity, "availabilitysetnames"),
+            (CurrentHost, "hostname, vmhost, vmhostname"),
+        ],
         memory: "mib",
         ..HYPER_V
     },
@@ -51,14 +70,26 @@ pub(super) const FORMATS: &[Format] = &[
         name: "Get-VM of Hyper-V",
         rows: RowKind::Vms,
         needs: "name, vmname; processorcount; memoryassigned, memorystartup",
-        reads: "Id: vmid, id; Name: name, vmname; Assigned: memoryassigned; \
-                Startup: memorystartup; Minimum: memoryminimum; Maximum: memorymaximum; \
-                Dynamic: dynamicmemoryenabled, dynamicmemory; MemoryInUse: memorydemand; \
-                Vcpus: processorcount; \
-                Disk: vhdsize, disksize, disk, harddisksize, provisioneddisk; \
-                DiskUsed: vhdfilesize, filesize, diskused; Power: state, statevalue; \
-                HighlyAvailable: isclustered; CurrentHost: computername, hostname; \
-                Cluster: clustername, cluster",
+        reads: &[
+            (Id, "vmid, id"),
+            (Name, "name, vmname"),
+            (Assigned, "memoryassigned"),
+            (Startup, "memorystartup"),
+            (Minimum, "memoryminimum"),
+            (Maximum, "memorymaximum"),
+            (Dynamic, "dynamicmemoryenabled, dynamicmemory"),
+            (MemoryInUse, "memorydemand"),
+            (Vcpus, "processorcount"),
+            (
+                Disk,
+                "vhdsize, disksize, disk, harddisksize, provisioneddisk",
+            ),
+            (DiskUsed, "vhdfilesize, filesize, diskused"),
+            (Power, "state, statevalue"),
+            (HighlyAvailable, "isclustered"),
+            (CurrentHost, "computername, hostname"),
+            (Cluster, "clustername, cluster"),
+        ],
         memory: "b",
         ..HYPER_V
     },
@@ -67,8 +98,12 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::VmFacts,
         needs: "vmname, name; memorystartup, startup; memorymaximum, maximum",
         never: "processorcount, cpucount, vcpu, vcpus, cpu, cpus, cores",
-        reads: "Name: vmname, name; Startup: memorystartup, startup; \
-                Minimum: memoryminimum, minimum; Maximum: memorymaximum, maximum",
+        reads: &[
+            (Name, "vmname, name"),
+            (Startup, "memorystartup, startup"),
+            (Minimum, "memoryminimum, minimum"),
+            (Maximum, "memorymaximum, maximum"),
+        ],
         memory: "b",
         ..HYPER_V
     },
@@ -77,10 +112,13 @@ pub(super) const FORMATS: &[Format] = &[
         rows: RowKind::Hosts,
         needs: "name, computername, hostname; logicalprocessorcount; \
                 memorycapacity, totalmemory, totalmemorybytes",
-        reads: "Name: name, computername, hostname; \
-                Memory: memorycapacity, totalmemory, totalmemorybytes; \
-                Cores: numberofcores, corecount; Threads: logicalprocessorcount; \
-                Cluster: clustername, cluster",
+        reads: &[
+            (Name, "name, computername, hostname"),
+            (Memory, "memorycapacity, totalmemory, totalmemorybytes"),
+            (Cores, "numberofcores, corecount"),
+            (Threads, "logicalprocessorcount"),
+            (Cluster, "clustername, cluster"),
+        ],
         memory: "b",
         ..HYPER_V
     },
@@ -88,40 +126,61 @@ pub(super) const FORMATS: &[Format] = &[
         name: "Get-ClusterNode",
         rows: RowKind::HostFacts,
         needs: "name, nodename; state; nodeweight, drainstatus",
-        reads: "Name: name, nodename; NodeState: state; FaultDomain: faultdomain; \
-                Cluster: clustername, cluster",
+        reads: &[
+            (Name, "name, nodename"),
+            (NodeState, "state"),
+            (FaultDomain, "faultdomain"),
+            (Cluster, "clustername, cluster"),
+        ],
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterQuorum",
         rows: RowKind::Clusters,
         needs: "quorumtype, cluster, clustername; quorumresource, quorumresourcename",
-        reads: "Name: clustername, cluster; Witness: quorumresource, quorumresourcename, \
-                quorumresourceresourcetype, quorumresourceresourcetypename",
+        reads: &[
+            (Name, "clustername, cluster"),
+            (
+                Witness,
+                "quorumresource, quorumresourcename, quorumresourceresourcetype, \
+                     quorumresourceresourcetypename",
+            ),
+        ],
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterFaultDomain",
         rows: RowKind::HostFacts,
         needs: "name; parentname; childrennames, location, type",
-        reads: "Name: name; FaultDomain: parentname",
+        reads: &[(Name, "name"), (FaultDomain, "parentname")],
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterGroup",
         rows: RowKind::VmFacts,
         needs: "name; ownernode, ownernodename; state; priority, antiaffinityclassnames, grouptype",
-        reads: "Name: name; HaState: name; GroupKind: grouptype; CurrentHost: ownernodename, ownernode; \
-                Priority: priority; AntiAffinity: antiaffinityclassnames; \
-                PreferredOwners: preferredowners; PossibleOwners: possibleowners; \
-                Cluster: clustername, cluster",
+        reads: &[
+            (Name, "name"),
+            (HaState, "name"),
+            (GroupKind, "grouptype"),
+            (CurrentHost, "ownernodename, ownernode"),
+            (Priority, "priority"),
+            (AntiAffinity, "antiaffinityclassnames"),
+            (PreferredOwners, "preferredowners"),
+            (PossibleOwners, "possibleowners"),
+            (Cluster, "clustername, cluster"),
+        ],
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterResource",
         rows: RowKind::VmFacts,
         needs: "name; resourcetype; ownergroup; state",
-        reads: "Name: ownergroup; CurrentHost: ownernode; Cluster: clustername, cluster",
+        reads: &[
+            (Name, "ownergroup"),
+            (CurrentHost, "ownernode"),
+            (Cluster, "clustername, cluster"),
+        ],
         only: "resourcetype: Virtual Machine",
         ..HYPER_V
     },
@@ -129,15 +188,23 @@ pub(super) const FORMATS: &[Format] = &[
         name: "Get-ClusterOwnerNode",
         rows: RowKind::VmFacts,
         needs: "clusterobjectname, clusterobject; ownernodes",
-        reads: "Name: clusterobjectname, clusterobject; PossibleOwners: ownernodes",
+        reads: &[
+            (Name, "clusterobjectname, clusterobject"),
+            (PossibleOwners, "ownernodes"),
+        ],
         ..HYPER_V
     },
     Format {
         name: "Live Optics Hypervisors",
         rows: RowKind::Hosts,
         needs: "servername; cpucores; memory; guestvmcount",
-        reads: "Name: servername; Memory: memory; Cores: cpucores; Threads: cputhreads; \
-                Cluster: cluster",
+        reads: &[
+            (Name, "servername"),
+            (Memory, "memory"),
+            (Cores, "cpucores"),
+            (Threads, "cputhreads"),
+            (Cluster, "cluster"),
+        ],
         memory: "kib",
         ..HYPER_V
     },
@@ -145,11 +212,18 @@ pub(super) const FORMATS: &[Format] = &[
         name: "Live Optics VMs of Hyper-V",
         rows: RowKind::Vms,
         needs: "guestvmname; virtualcpu; provisionedmemory",
-        reads: "Name: guestvmname; Memory: provisionedmemory; \
-                MemoryInUse: consumedmemory, usedmemoryactive; Vcpus: virtualcpu; \
-                Disk: virtualdisksize, guestvmdiskcapacity; \
-                DiskUsed: virtualdiskused, guestvmdiskused; Power: isrunning, powerstate; \
-                Template: template; Cluster: cluster; CurrentHost: hypervisor",
+        reads: &[
+            (Name, "guestvmname"),
+            (Memory, "provisionedmemory"),
+            (MemoryInUse, "consumedmemory, usedmemoryactive"),
+            (Vcpus, "virtualcpu"),
+            (Disk, "virtualdisksize, guestvmdiskcapacity"),
+            (DiskUsed, "virtualdiskused, guestvmdiskused"),
+            (Power, "isrunning, powerstate"),
+            (Template, "template"),
+            (Cluster, "cluster"),
+            (CurrentHost, "hypervisor"),
+        ],
         memory: "b",
         ..HYPER_V
     },

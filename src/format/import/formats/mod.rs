@@ -14,8 +14,9 @@ mod xen;
 
 use std::sync::LazyLock;
 
-use super::columns::{Column, listed, with_titles};
+use super::columns::{Column, Columns, listed};
 use super::table::{Header, Recognised, RowKind};
+use crate::base::Lookup;
 use crate::model::PlatformId;
 
 /// A table that a tool writes. In its texts commas part titles of which one is enough.
@@ -28,8 +29,8 @@ pub(super) struct Format {
     pub(super) needs: &'static str,
     /// Titles that it never has: `vcpu, cpu`; empty: none are known.
     pub(super) never: &'static str,
-    /// Columns with their titles: `Name: name; Memory: memory, ram`.
-    pub(super) reads: &'static str,
+    /// Columns with their titles: `(Memory, "memory, ram")`.
+    pub(super) reads: Columns,
     /// The unit of memory where the title has none; empty: assumed from the amounts.
     pub(super) memory: &'static str,
     pub(super) platform: Option<PlatformId>,
@@ -44,7 +45,7 @@ impl Format {
         rows: RowKind::Vms,
         needs: "",
         never: "",
-        reads: "",
+        reads: &[],
         memory: "",
         platform: None,
         only: "",
@@ -71,8 +72,8 @@ impl Format {
     /// Whether a table of it lists all hosts that a cluster has, with or without a word about
     /// which cluster: those of Proxmox VE, of a pool or a region, and `Get-ClusterNode`.
     pub(super) fn is_whole_cluster(&self) -> bool {
-        let mut columns = with_titles(self.reads);
-        let names_clusters = columns.any(|(column, _)| column == Column::Cluster);
+        let mut columns = self.reads.iter();
+        let names_clusters = columns.any(|(column, _)| *column == Column::Cluster);
         let lists_all = ["xe host-list", "hypervisors of OpenStack"].contains(&self.name);
         let has_votes = self
             .needed()
@@ -116,21 +117,49 @@ pub(super) fn nearly(header: &Header) -> Option<(&'static Format, &'static str)>
     })
 }
 
+/// What a format needs, taken apart.
+#[derive(Clone)]
+struct Needs {
+    /// The place of the format among all.
+    rank: usize,
+    format: &'static Format,
+    /// Of each list one key is enough.
+    keys: Vec<Vec<&'static str>>,
+}
+
+impl Needs {
+    fn are_met(&self, header: &Header) -> bool {
+        let has_one = |keys: &Vec<&str>| keys.iter().any(|key| header.place(key).is_some());
+        let never = self.format.never;
+        self.keys.iter().all(has_one) && (never.is_empty() || !header.has_key(never))
+    }
+}
+
+/// The formats by the keys of the last title that they need, which few others have: every header is held against
+/// all formats, more than once.
+static BY_KEY: LazyLock<Lookup<&str, Vec<Needs>>> = LazyLock::new(|| {
+    let mut by_key: Lookup<&str, Vec<Needs>> = Lookup::default();
+    for (rank, format) in FORMATS.iter().copied().flatten().enumerate() {
+        let keys = format.needed().map(|one| listed(one).collect()).collect();
+        let needs = Needs { rank, format, keys };
+        for key in needs.keys.last().into_iter().flatten() {
+            by_key.entry(key).or_default().push(needs.clone());
+        }
+    }
+    by_key
+});
+
 /// The formats of a table: one, or one for each kind of its rows.
 pub(super) fn recognised(header: &Header) -> Vec<&'static Format> {
-    /// Keys of which one is enough.
-    type OneOf = Vec<&'static str>;
-    /// Each format with the keys that it needs: every header is held against all of them, more than once.
-    static NEEDED: LazyLock<Vec<(&Format, Vec<OneOf>)>> = LazyLock::new(|| {
-        let keys = |format: &Format| format.needed().map(|one| listed(one).collect()).collect();
-        let all = FORMATS.iter().copied().flatten();
-        all.map(|format| (format, keys(format))).collect()
-    });
-    let has_one = |keys: &OneOf| keys.iter().any(|key| header.place(key).is_some());
-    let mut fitting = NEEDED.iter().filter_map(|(format, needed)| {
-        let is_another = || !format.never.is_empty() && header.has_key(format.never);
-        (needed.iter().all(has_one) && !is_another()).then_some(*format)
-    });
+    let candidates = header
+        .titles()
+        .filter_map(|title| BY_KEY.get(title.key.as_str()));
+    let mut candidates: Vec<&Needs> = candidates.flatten().collect();
+    candidates.sort_unstable_by_key(|needs| needs.rank);
+    let mut fitting = candidates
+        .into_iter()
+        .filter(|needs| needs.are_met(header))
+        .map(|needs| needs.format);
     let Some(first) = fitting.next() else {
         return Vec::new();
     };
@@ -160,9 +189,9 @@ pub fn described() -> String {
         for format in formats {
             let needs = format.needed().map(|titles| code(titles, " or "));
             let needs: Vec<String> = needs.collect();
-            let read = with_titles(format.reads);
+            let read = format.reads.iter();
             let read =
-                read.map(|(column, titles)| format!("{} ({})", words(column), code(titles, ", ")));
+                read.map(|&(column, titles)| format!("{} ({})", words(column), code(titles, ", ")));
             let read: Vec<String> = read.collect();
             let unit = match format.memory {
                 "b" => "bytes",
@@ -204,20 +233,4 @@ fn words(column: Column) -> String {
         words.extend(letter.to_lowercase());
     }
     words
-}
-
-#[cfg(test)]
-mod tests {
-    use super::FORMATS;
-    use crate::format::import::columns::{HOST_COLUMNS, VM_COLUMNS, with_titles};
-
-    /// A column that is written wrongly would not be read, and nobody would hear of it.
-    #[test]
-    fn every_column_in_the_texts_is_one() {
-        let formats = FORMATS.iter().copied().flatten();
-        let texts = formats.map(|format| format.reads);
-        for text in texts.chain([HOST_COLUMNS, VM_COLUMNS]) {
-            assert_eq!(with_titles(text).count(), text.split(';').count(), "{text}");
-        }
-    }
 }

@@ -4,6 +4,7 @@
 //! references of Incus' (and LXD's) instances and of NetBox' virtual machines.
 
 use super::Format;
+use crate::format::import::columns::Column::*;
 use crate::format::import::table::RowKind;
 use crate::model::PlatformId;
 
@@ -23,7 +24,13 @@ pub(super) const FORMATS: &[Format] = &[
         name: "nodes of Proxmox Datacenter Manager",
         rows: RowKind::Hosts,
         needs: RESOURCES_OF_REMOTES,
-        reads: "Name: node; Memory: maxmem; Threads: maxcpu; HostState: status; Cluster: remote",
+        reads: &[
+            (Name, "node"),
+            (Memory, "maxmem"),
+            (Threads, "maxcpu"),
+            (HostState, "status"),
+            (Cluster, "remote"),
+        ],
         memory: "b",
         only: "type: pve-node",
         ..PROXMOX
@@ -32,9 +39,20 @@ pub(super) const FORMATS: &[Format] = &[
         name: "guests of Proxmox Datacenter Manager",
         rows: RowKind::Vms,
         needs: RESOURCES_OF_REMOTES,
-        reads: "Id: id; Name: name, id; Memory: maxmem; MemoryInUse: mem; FirstDisk: maxdisk; \
-                DiskUsed: disk; Vcpus: maxcpu; Power: status; Template: template; Container: type; \
-                CurrentHost: node; Cluster: remote",
+        reads: &[
+            (Id, "id"),
+            (Name, "name, id"),
+            (Memory, "maxmem"),
+            (MemoryInUse, "mem"),
+            (FirstDisk, "maxdisk"),
+            (DiskUsed, "disk"),
+            (Vcpus, "maxcpu"),
+            (Power, "status"),
+            (Template, "template"),
+            (Container, "type"),
+            (CurrentHost, "node"),
+            (Cluster, "remote"),
+        ],
         memory: "b",
         only: "type: pve-qemu, pve-lxc",
         ..PROXMOX
@@ -43,7 +61,12 @@ pub(super) const FORMATS: &[Format] = &[
         name: "nodes of Proxmox VE",
         rows: RowKind::Hosts,
         needs: RESOURCES,
-        reads: "Name: node; Memory: maxmem; Threads: maxcpu; HostState: status, hastate",
+        reads: &[
+            (Name, "node"),
+            (Memory, "maxmem"),
+            (Threads, "maxcpu"),
+            (HostState, "status, hastate"),
+        ],
         memory: "b",
         only: "type: node",
         ..PROXMOX
@@ -52,9 +75,20 @@ pub(super) const FORMATS: &[Format] = &[
         name: "guests of Proxmox VE",
         rows: RowKind::Vms,
         needs: RESOURCES,
-        reads: "Id: id; Name: name, id; Memory: maxmem; MemoryInUse: mem; FirstDisk: maxdisk; \
-                DiskUsed: disk; Vcpus: maxcpu; Power: status; Template: template; Container: type; \
-                HaState: hastate; CurrentHost: node",
+        reads: &[
+            (Id, "id"),
+            (Name, "name, id"),
+            (Memory, "maxmem"),
+            (MemoryInUse, "mem"),
+            (FirstDisk, "maxdisk"),
+            (DiskUsed, "disk"),
+            (Vcpus, "maxcpu"),
+            (Power, "status"),
+            (Template, "template"),
+            (Container, "type"),
+            (HaState, "hastate"),
+            (CurrentHost, "node"),
+        ],
         memory: "b",
         only: "type: qemu, lxc",
         ..PROXMOX
@@ -63,7 +97,12 @@ pub(super) const FORMATS: &[Format] = &[
         name: "storage of Proxmox VE",
         rows: RowKind::Storage,
         needs: "type; node; storage; shared",
-        reads: "Name: storage; CurrentHost: node; Shared: shared; Content: content",
+        reads: &[
+            (Name, "storage"),
+            (CurrentHost, "node"),
+            (Shared, "shared"),
+            (Content, "content"),
+        ],
         only: "type: storage",
         ..PROXMOX
     },
@@ -71,9 +110,20 @@ pub(super) const FORMATS: &[Format] = &[
         name: "guests of a node of Proxmox VE",
         rows: RowKind::Vms,
         needs: GUESTS_OF_A_NODE,
-        reads: "Id: vmid; Name: name, vmid; Memory: maxmem; MemoryInUse: mem; FirstDisk: maxdisk; \
-                DiskUsed: disk; Vcpus: cpus, maxcpu; Power: status; Template: template; \
-                Container: type; HaState: hastate; CurrentHost: node",
+        reads: &[
+            (Id, "vmid"),
+            (Name, "name, vmid"),
+            (Memory, "maxmem"),
+            (MemoryInUse, "mem"),
+            (FirstDisk, "maxdisk"),
+            (DiskUsed, "disk"),
+            (Vcpus, "cpus, maxcpu"),
+            (Power, "status"),
+            (Template, "template"),
+            (Container, "type"),
+            (HaState, "hastate"),
+            (CurrentHost, "node"),
+        ],
         memory: "b",
         ..PROXMOX
     },
@@ -81,7 +131,7 @@ pub(super) const FORMATS: &[Format] = &[
         name: "status of a cluster of Proxmox VE",
         rows: RowKind::HostFacts,
         needs: "name; nodeid; online",
-        reads: "Name: name; Live: online",
+        reads: &[(Name, "name"), (Live, "online")],
         only: "type: node",
         ..PROXMOX
     },
@@ -89,7 +139,7 @@ pub(super) const FORMATS: &[Format] = &[
         name: "HA status of Proxmox VE",
         rows: RowKind::HostFacts,
         needs: "id; node; status; timestamp",
-        reads: "Name: node; Condition: status",
+        reads: &[(Name, "node"), (Condition, "status")],
         only: "type: lrm",
         ..PROXMOX
     },
@@ -97,22 +147,33 @@ pub(super) const FORMATS: &[Format] = &[
         name: "HA rules of Proxmox VE",
         rows: RowKind::Rules,
         needs: "rule; type; resources",
-        reads: "Name: rule; RuleType: type; KeepTogether: affinity; Members: resources; \
-                RuleHosts: nodes; Strict: strict; Disabled: disable",
+        reads: &[
+            (Name, "rule"),
+            (RuleType, "type"),
+            (KeepTogether, "affinity"),
+            (Members, "resources"),
+            (RuleHosts, "nodes"),
+            (Strict, "strict"),
+            (Disabled, "disable"),
+        ],
         ..PROXMOX
     },
     Format {
         name: "HA groups of Proxmox VE",
         rows: RowKind::Rules,
         needs: "group; nodes; restricted, nofailback, type, digest",
-        reads: "Name: group; RuleHosts: nodes; Strict: restricted",
+        reads: &[
+            (Name, "group"),
+            (RuleHosts, "nodes"),
+            (Strict, "restricted"),
+        ],
         ..PROXMOX
     },
     Format {
         name: "HA resources of Proxmox VE",
         rows: RowKind::Rules,
         needs: "sid; type, state",
-        reads: "Name: group; HostGroup: group; Members: sid",
+        reads: &[(Name, "group"), (HostGroup, "group"), (Members, "sid")],
         ..PROXMOX
     },
     // What `qm config` says has no number: the list of all guests has it.
@@ -120,16 +181,20 @@ pub(super) const FORMATS: &[Format] = &[
         name: "qm config of Proxmox VE",
         rows: RowKind::VmFacts,
         needs: "name; memory; cores; sockets; agent, balloon, boot, ostype, scsihw, vmgenid",
-        reads: "Name: name",
+        reads: &[(Name, "name")],
         ..PROXMOX
     },
     Format {
         name: "facts of Ansible",
         rows: RowKind::Hosts,
         needs: "ansiblefactsansiblehostname; ansiblefactsansiblememtotal",
-        reads: "Name: ansiblefactsansiblehostname; Memory: ansiblefactsansiblememtotal; \
-                Sockets: ansiblefactsansibleprocessorcount; \
-                CoresPerSocket: ansiblefactsansibleprocessorcores; Cluster: cluster",
+        reads: &[
+            (Name, "ansiblefactsansiblehostname"),
+            (Memory, "ansiblefactsansiblememtotal"),
+            (Sockets, "ansiblefactsansibleprocessorcount"),
+            (CoresPerSocket, "ansiblefactsansibleprocessorcores"),
+            (Cluster, "cluster"),
+        ],
         memory: "mib",
         only: "ansiblefactsansiblevirtualizationrole: host, NA",
         ..Format::ANY
@@ -138,8 +203,11 @@ pub(super) const FORMATS: &[Format] = &[
         name: "guests among the facts of Ansible",
         rows: RowKind::Vms,
         needs: "ansiblefactsansiblehostname; ansiblefactsansiblememtotal",
-        reads: "Name: ansiblefactsansiblehostname; Memory: ansiblefactsansiblememtotal; \
-                Vcpus: ansiblefactsansibleprocessorvcpus",
+        reads: &[
+            (Name, "ansiblefactsansiblehostname"),
+            (Memory, "ansiblefactsansiblememtotal"),
+            (Vcpus, "ansiblefactsansibleprocessorvcpus"),
+        ],
         memory: "mib",
         only: "ansiblefactsansiblevirtualizationrole: guest",
         ..Format::ANY
@@ -148,8 +216,14 @@ pub(super) const FORMATS: &[Format] = &[
         name: "instances of Incus",
         rows: RowKind::Vms,
         needs: "name; configlimitsmemory; statuscode",
-        reads: "Name: name; Memory: configlimitsmemory; Vcpus: configlimitscpu; Power: status; \
-                Container: type; CurrentHost: location",
+        reads: &[
+            (Name, "name"),
+            (Memory, "configlimitsmemory"),
+            (Vcpus, "configlimitscpu"),
+            (Power, "status"),
+            (Container, "type"),
+            (CurrentHost, "location"),
+        ],
         memory: "b",
         ..KVM
     },
@@ -157,15 +231,22 @@ pub(super) const FORMATS: &[Format] = &[
         name: "members of Incus",
         rows: RowKind::HostFacts,
         needs: "servername; status; message",
-        reads: "Name: servername; HostState: status",
+        reads: &[(Name, "servername"), (HostState, "status")],
         ..KVM
     },
     Format {
         name: "virtual machines of NetBox",
         rows: RowKind::Vms,
         needs: "name; vcpus; memory; disk; device, devicename",
-        reads: "Name: name; Memory: memory; Vcpus: vcpus; Disk: disk; Power: status, statusvalue; \
-                CurrentHost: device, devicename; Cluster: cluster, clustername",
+        reads: &[
+            (Name, "name"),
+            (Memory, "memory"),
+            (Vcpus, "vcpus"),
+            (Disk, "disk"),
+            (Power, "status, statusvalue"),
+            (CurrentHost, "device, devicename"),
+            (Cluster, "cluster, clustername"),
+        ],
         memory: "mib",
         ..Format::ANY
     },
@@ -173,8 +254,13 @@ pub(super) const FORMATS: &[Format] = &[
         name: "virsh nodeinfo",
         rows: RowKind::Hosts,
         needs: "memorysize; threadspercore; cpus",
-        reads: "Name: name; Memory: memorysize; Threads: cpus; ThreadsPerCore: threadspercore; \
-                Clock: cpufrequency",
+        reads: &[
+            (Name, "name"),
+            (Memory, "memorysize"),
+            (Threads, "cpus"),
+            (ThreadsPerCore, "threadspercore"),
+            (Clock, "cpufrequency"),
+        ],
         memory: "kib",
         ..KVM
     },
@@ -182,8 +268,15 @@ pub(super) const FORMATS: &[Format] = &[
         name: "virsh dominfo",
         rows: RowKind::Vms,
         needs: "name; maxmemory; cpus",
-        reads: "Id: uuid; Name: name; Memory: maxmemory; MemoryInUse: usedmemory; Vcpus: cpus; \
-                Power: state; CurrentHost: host",
+        reads: &[
+            (Id, "uuid"),
+            (Name, "name"),
+            (Memory, "maxmemory"),
+            (MemoryInUse, "usedmemory"),
+            (Vcpus, "cpus"),
+            (Power, "state"),
+            (CurrentHost, "host"),
+        ],
         memory: "kib",
         ..KVM
     },

@@ -4,6 +4,7 @@
 //! references of the `xe` command of XenServer and XCP-ng.
 
 use super::Format;
+use crate::format::import::columns::Column::*;
 use crate::format::import::table::RowKind;
 use crate::model::PlatformId;
 
@@ -14,9 +15,16 @@ pub(super) const FORMATS: &[Format] = &[
         name: "hosts of Xen Orchestra",
         rows: RowKind::Hosts,
         needs: "namelabel; memorysize; cpuscores, cpuscpucount",
-        reads: "Id: id, uuid; Name: namelabel; Memory: memorysize; \
-                Threads: cpuscores, cpuscpucount; HostState: powerstate; Enabled: enabled; \
-                Processor: cpusmodelname; Cluster: poolnamelabel, pool, poolid",
+        reads: &[
+            (Id, "id, uuid"),
+            (Name, "namelabel"),
+            (Memory, "memorysize"),
+            (Threads, "cpuscores, cpuscpucount"),
+            (HostState, "powerstate"),
+            (Enabled, "enabled"),
+            (Processor, "cpusmodelname"),
+            (Cluster, "poolnamelabel, pool, poolid"),
+        ],
         memory: "b",
         only: "type: host",
         ..XCP_NG
@@ -25,10 +33,18 @@ pub(super) const FORMATS: &[Format] = &[
         name: "VMs of Xen Orchestra",
         rows: RowKind::Vms,
         needs: "namelabel; memorysize; cpusnumber, cpusmax",
-        reads: "Id: id, uuid; Name: namelabel; Memory: memorysize; Vcpus: cpusnumber, cpusmax; \
-                Power: powerstate; HaState: highavailability; Template: isatemplate, type; \
-                CurrentHost: container; PreferredOwners: affinityhost; \
-                Cluster: poolnamelabel, pool, poolid",
+        reads: &[
+            (Id, "id, uuid"),
+            (Name, "namelabel"),
+            (Memory, "memorysize"),
+            (Vcpus, "cpusnumber, cpusmax"),
+            (Power, "powerstate"),
+            (HaState, "highavailability"),
+            (Template, "isatemplate, type"),
+            (CurrentHost, "container"),
+            (PreferredOwners, "affinityhost"),
+            (Cluster, "poolnamelabel, pool, poolid"),
+        ],
         memory: "b",
         only: "type: VM, VM-template, VM-snapshot, VM-controller",
         ..XCP_NG
@@ -37,7 +53,11 @@ pub(super) const FORMATS: &[Format] = &[
         name: "pools of Xen Orchestra",
         rows: RowKind::Clusters,
         needs: "namelabel; haenabled, master, autopoweron",
-        reads: "Id: id, uuid; Name: namelabel; HaEnabled: haenabled",
+        reads: &[
+            (Id, "id, uuid"),
+            (Name, "namelabel"),
+            (HaEnabled, "haenabled"),
+        ],
         only: "type: pool",
         ..XCP_NG
     },
@@ -45,8 +65,15 @@ pub(super) const FORMATS: &[Format] = &[
         name: "xe host-list",
         rows: RowKind::Hosts,
         needs: "namelabel; memorytotal; cpuinfocpucount, hostname",
-        reads: "Id: uuid; Name: namelabel; Memory: memorytotal; Threads: cpuinfocpucount; \
-                Enabled: enabled; Live: hostmetricslive; Processor: cpuinfomodelname",
+        reads: &[
+            (Id, "uuid"),
+            (Name, "namelabel"),
+            (Memory, "memorytotal"),
+            (Threads, "cpuinfocpucount"),
+            (Enabled, "enabled"),
+            (Live, "hostmetricslive"),
+            (Processor, "cpuinfomodelname"),
+        ],
         memory: "b",
         ..XCP_NG
     },
@@ -54,10 +81,17 @@ pub(super) const FORMATS: &[Format] = &[
         name: "xe vm-list",
         rows: RowKind::Vms,
         needs: "namelabel; memorystaticmax; powerstate, vcpusmax",
-        reads: "Id: uuid; Name: namelabel; Memory: memorydynamicmax, memorystaticmax; \
-                Vcpus: vcpusmax, vcpusnumber; Power: powerstate; HaState: harestartpriority; \
-                Template: isatemplate, isasnapshot, iscontroldomain; CurrentHost: residenton; \
-                PreferredOwners: affinity",
+        reads: &[
+            (Id, "uuid"),
+            (Name, "namelabel"),
+            (Memory, "memorydynamicmax, memorystaticmax"),
+            (Vcpus, "vcpusmax, vcpusnumber"),
+            (Power, "powerstate"),
+            (HaState, "harestartpriority"),
+            (Template, "isatemplate, isasnapshot, iscontroldomain"),
+            (CurrentHost, "residenton"),
+            (PreferredOwners, "affinity"),
+        ],
         memory: "b",
         ..XCP_NG
     },
