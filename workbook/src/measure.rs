@@ -15,7 +15,7 @@ use std::io::Read;
 use headroom::base::problem::{Place, Problem};
 use headroom::format::import::Progress;
 use headroom::format::{code, limits};
-use memchr::{memchr, memchr_iter};
+use memchr::{memchr, memmem, memrchr};
 use zip::ZipArchive;
 
 use crate::place::Placed;
@@ -75,15 +75,13 @@ fn count(mut part: impl Read, most: u64, mut tell: impl FnMut()) -> Result<u64, 
                 "its parts unpack to more than 512 MiB, or its texts to more than 32 MiB",
             ));
         }
-        let mut begin = 0;
-        for tag in memchr_iter(b'<', chunk).chain([read]) {
-            run += (tag - begin) as u64;
-            if run > LONGEST_RUN {
-                return Err(oversized("a cell of it has more than 1 MiB"));
-            }
-            if tag < read {
-                (begin, run) = (tag + 1, 0);
-            }
+        // What begins and ends within a chunk is short enough.
+        run += memchr(b'<', chunk).unwrap_or(read) as u64;
+        if run > LONGEST_RUN {
+            return Err(oversized("a cell of it has more than 1 MiB"));
+        }
+        if let Some(last) = memrchr(b'<', chunk) {
+            run = (read - last - 1) as u64;
         }
         claimed = claimed.max(claim.look(chunk));
     }
@@ -110,9 +108,11 @@ impl Claim {
         let mut most = 0;
         while let Some((&byte, others)) = bytes.split_first() {
             most = most.max(self.take(byte));
-            // Most bytes are none with which the name begins.
+            // The name begins where it is found, or so near to the end that the next bytes go on with it.
             let next = match self.matched {
-                0 => memchr(b'u', others).unwrap_or(others.len()),
+                0 => {
+                    memmem::find(others, CLAIM).unwrap_or(others.len().saturating_sub(CLAIM.len()))
+                }
                 _ => 0,
             };
             bytes = others.get(next..).unwrap_or_default();
@@ -163,4 +163,19 @@ pub(crate) fn oversized(why: &str) -> Problem {
         format!("The workbook is not read: {why}."),
         "Export one cluster at a time, or save its sheets as CSV.",
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Claim;
+
+    #[test]
+    fn a_claim_is_found_wherever_the_stream_is_cut() {
+        let text = br#"<sst count="5" unique="6" uuniqueCount="4711"><si><t>uniqueCoun 9999</t>"#;
+        for cut in 0..text.len() {
+            let (before, after) = text.split_at(cut);
+            let mut claim = Claim::default();
+            assert_eq!(claim.look(before).max(claim.look(after)), 4711, "{cut}");
+        }
+    }
 }

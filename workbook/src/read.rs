@@ -5,7 +5,7 @@
 //! list, and is kept whole until its titles are known. Of any other sheet the first row stays, so
 //! that it can be said which sheets were not read.
 
-use calamine::{DataRef, Reader, Xlsx};
+use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader};
 use headroom::base::problem::Problem;
 use headroom::format::import::{Progress, Row, Sheet, may_be_titles, places_read};
 use headroom::format::limits;
@@ -78,6 +78,17 @@ impl Line {
         self.fault = None;
     }
 
+    /// Keeps a cell if its column is read.
+    fn take(&mut self, cell: &Cell<DataRef<'_>>, filler: &Filler) {
+        let column = cell.get_position().1 as usize;
+        if filler.reads(column, self.number) {
+            let text = text(cell.get_value());
+            if !text.is_empty() {
+                self.put(column, text);
+            }
+        }
+    }
+
     /// Puts a text into a column, unless that is more than is read: nothing is cut off.
     fn put(&mut self, column: usize, text: String) {
         self.bytes += text.len();
@@ -113,22 +124,13 @@ fn read_sheet(
         return Ok(None);
     };
     let mut line = Line::default();
-    while let Some(cell) = cells.next_cell().map_err(|_| unreadable())? {
-        let (row, column) = cell.get_position();
-        if row != line.number {
-            if !filler.take(&line)? {
-                return Ok(Some(filler.titles_alone()));
-            }
-            tell();
-            line.begin(row);
+    while let Some(first) = read_line(&mut cells, &filler, &mut line)? {
+        if !filler.take(&line)? {
+            return Ok(Some(filler.titles_alone()));
         }
-        let column = column as usize;
-        if filler.reads(column, row) {
-            let text = text(cell.get_value());
-            if !text.is_empty() {
-                line.put(column, text);
-            }
-        }
+        tell();
+        line.begin(first.get_position().0);
+        line.take(&first, &filler);
     }
     let is_wanted = filler.take(&line)? && (filler.is_known || !filler.only_known);
     Ok(Some(if is_wanted {
@@ -136,6 +138,23 @@ fn read_sheet(
     } else {
         filler.titles_alone()
     }))
+}
+
+/// Reads the rest of a row, and the first cell of the next one if there is one.
+// A browser replaces its first, slow translation of a function between two calls only: so one call is one row.
+#[inline(never)]
+fn read_line<'a>(
+    cells: &mut XlsxCellReader<'a, Placed<'_>>,
+    filler: &Filler,
+    line: &mut Line,
+) -> Result<Option<Cell<DataRef<'a>>>, Problem> {
+    while let Some(cell) = cells.next_cell().map_err(|_| unreadable())? {
+        if cell.get_position().0 != line.number {
+            return Ok(Some(cell));
+        }
+        line.take(&cell, filler);
+    }
+    Ok(None)
 }
 
 /// Puts rows into a sheet.
@@ -257,6 +276,10 @@ fn unread(name: &str) -> Sheet {
 fn text(value: &DataRef<'_>) -> String {
     match value {
         DataRef::Int(number) => number.to_string(),
+        // Nearly all are whole, and those are written much faster.
+        DataRef::Float(number) if f64::from(*number as u32) == *number => {
+            (*number as u32).to_string()
+        }
         DataRef::Float(number) => number.to_string(),
         DataRef::String(text) => text.trim().to_owned(),
         DataRef::SharedString(text) => text.trim().to_owned(),
