@@ -125,7 +125,7 @@ impl Module {
                 cargo.args(["--bin", program, "--", "-Clink-arg=--emit-relocs"]);
             }
         }
-        cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags());
+        cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags(self.aim));
         Ok(cargo)
     }
 }
@@ -199,7 +199,7 @@ fn shorten(javascript: &[u8], names: &[(String, String)]) -> String {
 
 /// Compiler flags: panic messages name crates, not the folders of the machine that built them,
 /// so that the same sources give the same bytes everywhere.
-fn rustflags() -> OsString {
+fn rustflags(aim: Aim) -> OsString {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home
         .or_else(|| Some(std::env::home_dir()?.join(".cargo")))
@@ -211,7 +211,11 @@ fn rustflags() -> OsString {
     let mut folders: Vec<PathBuf> = registries.map(|entry| entry.path()).collect();
     folders.sort();
     folders.push(crate::root());
-    let mut flags = OsString::new();
+    let mut flags = OsString::from(match aim {
+        Aim::Size => "",
+        // Every browser that has the page's colours, `light-dark()`, has these instructions.
+        Aim::Speed => "-Ctarget-feature=+simd128",
+    });
     for folder in folders {
         if !flags.is_empty() {
             flags.push("\u{1f}");
