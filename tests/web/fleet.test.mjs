@@ -38,6 +38,7 @@ test('clusters stand side by side, are opened, compared with an earlier export, 
   await page.getByText('Clusters of “clusters.headroom.json”').waitFor();
   await page.getByText('2 clusters: 1 not safe, 1 tight.').waitFor();
   // They are there again when the page is.
+  await page.waitForFunction(() => Object.values(sessionStorage).some((kept) => kept.includes('clusters.headroom.json')));
   await page.reload();
   await page.getByText('Clusters of “clusters.headroom.json”').waitFor();
   await page.getByText('2 clusters: 1 not safe, 1 tight.').waitFor();
@@ -57,15 +58,18 @@ test('20,000 VMs in 40 clusters are answered side by side in time', async (t) =>
   const buffer = rvtools(20_000, 12.5);
   const begin = performance.now();
   await page.locator('input[type=file]').setInputFiles([{ name: 'all.xlsx', mimeType: 'application/octet-stream', buffer }]);
-  await dialog(page).waitFor({ timeout: 60_000 });
+  // Asked in every frame: a locator is asked twice a second in the end.
+  const shows = (selector) => page.waitForFunction((one) => document.querySelector(one), selector, { timeout: 60_000 });
+  await shows('dialog[open] [name=cluster]');
   const shown = performance.now();
   await dialog(page).getByRole('button', { name: 'All 40 clusters side by side' }).click();
   const clicked = performance.now();
   // The page answers meanwhile.
   await page.getByLabel('Name of the plan').fill('Busy');
   const edited = performance.now();
-  await page.getByText(/^40 clusters: /).waitFor({ timeout: 60_000 });
+  await shows('#clusters tbody tr');
   const time = performance.now() - begin;
+  await page.getByText(/^40 clusters: /).waitFor();
   t.diagnostic(`preview after ${Math.round(shown - begin)} ms, all clusters after ${Math.round(time)} ms; an edit meanwhile took ${Math.round(edited - clicked)} ms`);
   // The machine of a test may be busy: ten times as long is a bug, not noise.
   assert.ok(time < 40_000);

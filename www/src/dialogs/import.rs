@@ -13,11 +13,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::ask::Files;
 use crate::ask::fleet::{Member, TakeEach};
 use crate::ask::inventory::{Choose, Look, Seen, Take};
 use crate::browser::files::form_text;
 use crate::browser::storage;
-use crate::browser::worker::{Heard, Worker};
+use crate::browser::worker::{Heard, Worker, prepare_each};
 use crate::kit::dialog::close;
 use crate::kit::{Answer, Dialog, Shared, answer};
 use crate::state::open::{Arrived, Refusal};
@@ -66,7 +67,10 @@ pub fn Import(props: &ImportProps) -> Html {
     // The plan that was asked about last.
     let asked = use_mut_ref(|| props.plan.clone());
     // What of the present plan is the user's own.
-    let own = own_part(&props.plan, &example::all()).map(Rc::new);
+    let own = use_memo(Shared(props.plan.clone()), |Shared(plan)| {
+        own_part(plan, &example::all()).map(Rc::new)
+    });
+    let own = Option::clone(&own);
     let hear = {
         let (preview, part, props) = (preview.setter(), part.setter(), props.clone());
         move |seen: Option<Seen>| match seen {
@@ -76,6 +80,9 @@ pub fn Import(props: &ImportProps) -> Html {
                 outcome,
                 clusters,
             }) => {
+                if clusters > 1 {
+                    prepare_each::<Files>();
+                }
                 part.set(None);
                 preview.set(Some(Preview {
                     controls: Shared::new(controls),

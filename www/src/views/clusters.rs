@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use headroom::format::export::{fleet_csv, fleet_markdown};
 use headroom::format::{document, plans};
 use headroom::report::fleet::{Fleet, FleetCluster, HEADS};
@@ -19,6 +20,9 @@ use crate::browser::worker::{Heard, Worker};
 use crate::kit::{Shared, icon, section};
 use crate::state::open::Refusal;
 use crate::state::{Action, Clusters, Look, Notice};
+
+/// Milliseconds after which the table is painted: writing the plans of a large fleet must not hold it up.
+const PAINTED: u32 = 100;
 
 /// The view of clusters.
 pub fn clusters(page: Page<'_>) -> Html {
@@ -103,8 +107,12 @@ fn SideBySide(props: &SideBySideProps) -> Html {
     {
         let what = props.what.replace('\n', " ");
         use_effect_with(Shared(props.members.clone()), move |Shared(members)| {
-            let text = plans::encode(plans::Kind::Fleet, documents(members));
-            keep_in_tab(InTab::Clusters, &format!("{what}\n{text}"));
+            let members = members.clone();
+            let keep = move || {
+                let text = plans::encode(plans::Kind::Fleet, documents(&members));
+                keep_in_tab(InTab::Clusters, &format!("{what}\n{text}"));
+            };
+            Timeout::new(PAINTED, keep).forget();
         });
     }
     // The clusters of an earlier export, or why nobody knows them.

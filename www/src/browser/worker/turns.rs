@@ -74,6 +74,15 @@ fn go_on<M: Module>() {
     }
 }
 
+/// Starts as many workers as there may be, before there are questions for them.
+pub fn prepare_each<M: Module>() {
+    let started = workers_for::<M, _>(|workers| workers.busy + workers.idle.len());
+    for _ in started..most() {
+        let running = Worker::<M>::start().0;
+        workers_for::<M, _>(|workers| workers.idle.push(running));
+    }
+}
+
 /// A worker for one question. When this is dropped the worker takes the next one, or ends if it is busy.
 struct Lent<M: Module>(Worker<M>);
 
