@@ -156,6 +156,8 @@ pub(super) fn recognised(header: &Header) -> Vec<&'static Format> {
         .filter_map(|title| BY_KEY.get(title.key.as_str()));
     let mut candidates: Vec<&Needs> = candidates.flatten().collect();
     candidates.sort_unstable_by_key(|needs| needs.rank);
+    // A title may stand in thousands of columns.
+    candidates.dedup_by_key(|needs| needs.rank);
     let mut fitting = candidates
         .into_iter()
         .filter(|needs| needs.are_met(header))

@@ -91,6 +91,8 @@ fn samples_become_a_percentile_for_each_server() {
         lines(&found.plan),
         "host 512 GiB 32 cores 2.5 GHz\na 10 GiB 4 vCPU\nb 10 GiB 4 vCPU\n"
     );
+    let dated = detect_and_open_text(&text.replace("Time", "Date/Time"), None).unwrap();
+    assert_eq!(lines(&dated.plan), lines(&found.plan));
     // The same from a log of Windows, beside a list of the servers.
     let rows =
         samples.map(|(cpu, free)| format!("\"12/01/2026\",\"{cpu}.0\",\"{}\"\n", free * 1_024));
