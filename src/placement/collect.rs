@@ -95,6 +95,10 @@ impl Beside<'_> {
                 self.missing -= count;
                 return true;
             }
+            // What was collected from any host would be given up; what was passed on stays.
+            if *steps == 0 && matches!(partner, Partner::Only(_)) {
+                return false;
+            }
             let Some(Exchange {
                 other,
                 leaves,

@@ -112,7 +112,8 @@ fn SideBySide(props: &SideBySideProps) -> Html {
                 let text = plans::encode(plans::Kind::Fleet, documents(&members));
                 keep_in_tab(InTab::Clusters, &format!("{what}\n{text}"));
             };
-            Timeout::new(PAINTED, keep).forget();
+            let timer = Timeout::new(PAINTED, keep);
+            move || drop(timer)
         });
     }
     // The clusters of an earlier export, or why nobody knows them.
