@@ -83,25 +83,14 @@
 //! - **Downtime**: while the VM does not answer. **Dirty rate**: how fast it
 //!   changes its memory. **Working set**: the memory that it changes again and again.
 
-pub mod advice;
-pub mod assess;
-pub mod audit;
-pub mod base;
-pub mod chart;
-pub mod cluster;
 pub mod format;
 #[cfg(feature = "js")]
 pub mod js;
-pub mod migration;
-pub mod model;
-pub mod outage;
-pub mod packing;
-pub mod placement;
-pub mod proof;
-pub mod readiness;
-pub mod report;
-pub mod rules;
-pub mod settings;
-pub mod survival;
-pub mod units;
-pub mod validate;
+
+pub use headroom_analysis::{advice, outage, proof, readiness, rules};
+pub use headroom_assess::{assess, migration};
+pub use headroom_model::{base, model, settings, units};
+#[doc(hidden)]
+pub use headroom_solver::{audit, packing};
+pub use headroom_solver::{cluster, placement, survival, validate};
+pub use headroom_text::{chart, report};

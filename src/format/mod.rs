@@ -16,16 +16,12 @@
 //!
 //! Every decoder is total: any input gives a plan or a [`crate::base::problem::Problem`].
 
-pub mod code;
-pub mod document;
 pub mod export;
 pub mod import;
-pub mod limits;
-pub mod link;
-mod link_codec;
 pub mod logs;
 #[cfg(feature = "schema")]
 pub mod module;
-pub mod plans;
 pub mod report;
 pub mod settings;
+
+pub use headroom_document::{code, document, limits, link, plans};

@@ -1,24 +1,10 @@
-//! The tests of the core from outside, in one program: it is linked once. Its modules are named as the rooms of `src`.
+//! Tests of the facade (JSON, exports, forms), of all outputs together, and of the repository's rules.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
-mod advice;
-mod assess;
 mod format;
-mod migration;
-mod model;
-mod outage;
-mod placement;
-mod proof;
-mod readiness;
-mod replay;
-mod report;
-mod rooms;
-mod rules;
+mod layers;
+mod one_truth;
 mod scenarios;
-mod settings;
-mod support;
-mod survival;
+mod sentences;
 mod tidy;
-mod units;
-mod validate;

@@ -12,7 +12,7 @@ use headroom::assess::assess;
 use headroom::format::document;
 use headroom::settings::Effort;
 
-use crate::support::scenarios::{difference, report};
+use test_support::scenarios::{difference, report};
 
 #[test]
 fn every_scenario_is_answered_as_expected() {

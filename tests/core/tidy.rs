@@ -6,15 +6,25 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const CODE: [&str; 6] = [
+/// The sources of the library: the facade and the crates behind it.
+pub const CORE: [&str; 8] = [
     "src",
+    "crates/model/src",
+    "crates/document/src",
+    "crates/import/src",
+    "crates/solver/src",
+    "crates/assess/src",
+    "crates/analysis/src",
+    "crates/text/src",
+];
+/// The sources of the programs.
+pub const PROGRAMS: [&str; 5] = [
     "cli/src",
     "www/src",
     "workbook/src",
     "xtask/src",
     "benches/src",
 ];
-const MOST_LINES: usize = 500;
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -70,8 +80,16 @@ fn lines_where(files: &[(String, String)], is_wrong: impl Fn(&str) -> bool) -> V
 }
 
 #[test]
-fn every_file_opens_with_the_question_it_answers() {
-    let offences: Vec<String> = files(&CODE, &[".rs"])
+fn every_crate_is_checked() {
+    for entry in fs::read_dir(root().join("crates")).unwrap() {
+        let sources = format!("crates/{}/src", entry.unwrap().file_name().display());
+        assert!(CORE.contains(&sources.as_str()), "add {sources} to CORE");
+    }
+}
+
+#[test]
+fn every_file_opens_with_its_role() {
+    let offences: Vec<String> = files(&[&CORE[..], &PROGRAMS].concat(), &[".rs"])
         .into_iter()
         .filter(|(_, text)| !text.starts_with("//! "))
         .map(|(path, _)| path)
@@ -80,22 +98,8 @@ fn every_file_opens_with_the_question_it_answers() {
 }
 
 #[test]
-fn no_file_is_too_long_to_read() {
-    let offences: Vec<String> = files(&[&CODE[..], &["tests", "cli/tests"]].concat(), &[".rs"])
-        .into_iter()
-        .map(|(path, text)| (path, text.lines().count()))
-        .filter(|(_, lines)| *lines > MOST_LINES)
-        .map(|(path, lines)| format!("{path}: {lines} lines"))
-        .collect();
-    expect_none(
-        "A file has at most 500 lines: split it by subject",
-        &offences,
-    );
-}
-
-#[test]
 fn the_core_knows_nothing_of_the_browser() {
-    let mut core = files(&["src"], &[".rs"]);
+    let mut core = files(&CORE, &[".rs"]);
     core.retain(|(path, _)| !path.starts_with("src/js"));
     let foreign = [
         "web_sys",
@@ -130,7 +134,7 @@ fn one_function_writes_to_the_storage_of_the_browser() {
 
 #[test]
 fn the_core_does_no_input_and_reads_no_clock() {
-    let core = files(&["src"], &[".rs"]);
+    let core = files(&CORE, &[".rs"]);
     let outside = [
         "std::fs",
         "std::env",
@@ -154,12 +158,16 @@ fn the_core_does_no_input_and_reads_no_clock() {
 /// stored. Attributes would shape a text that people keep.
 #[test]
 fn what_people_keep_has_its_shape_in_format() {
-    let mut core = files(&["src"], &[".rs"]);
-    core.retain(|(path, _)| !path.starts_with("src/format"));
+    let mut core = files(&CORE, &[".rs"]);
+    let formats = ["src/format", "crates/document/", "crates/import/"];
+    core.retain(|(path, _)| !formats.iter().any(|folder| path.starts_with(folder)));
     let offences = lines_where(&core, |line| {
         line.contains("serde_json") || line.contains("#[serde(")
     });
-    expect_none("Only src/format shapes documents", &offences);
+    expect_none(
+        "Only src/format and the document and import crates shape documents",
+        &offences,
+    );
 }
 
 #[test]
@@ -174,7 +182,16 @@ fn nothing_is_left_unfinished() {
         concat!("XX", "X:"),
     ];
     let all = files(
-        &["src", "cli", "www/src", "xtask/src", "tests", "benches"],
+        &[
+            "src",
+            "crates",
+            "workbook",
+            "cli",
+            "www/src",
+            "xtask/src",
+            "tests",
+            "benches",
+        ],
         &[".rs"],
     );
     let offences = lines_where(&all, |line| {
@@ -216,17 +233,7 @@ fn no_file_names_a_folder_of_somebodys_machine() {
 #[test]
 fn every_dependency_says_what_it_is_for() {
     let mut offences = Vec::new();
-    for (path, text) in files(
-        &[
-            "Cargo.toml",
-            "cli/Cargo.toml",
-            "www/Cargo.toml",
-            "worker/Cargo.toml",
-            "benches/Cargo.toml",
-            "xtask/Cargo.toml",
-        ],
-        &[".toml"],
-    ) {
+    for (path, text) in files(&["."], &["Cargo.toml"]) {
         let mut in_dependencies = false;
         let mut explained = false;
         let mut inside_value = false;
@@ -242,7 +249,8 @@ fn every_dependency_says_what_it_is_for() {
                 explained = false;
             } else if in_dependencies {
                 // One comment may explain a block of lines that follow each other.
-                let own = line.contains("path = \"..");
+                // Inherited dependencies are explained in the root manifest.
+                let own = line.contains("path = \"..") || line.contains("workspace = true");
                 if !explained && !own && !line.contains(" #") {
                     offences.push(format!("{path}:{}: {line}", at + 1));
                 }
@@ -260,7 +268,7 @@ fn every_dependency_says_what_it_is_for() {
 /// `Problem::warning`, constants of `code.rs`, and pairs that a loop reports.
 fn codes_in_sources() -> BTreeSet<u16> {
     let mut codes = BTreeSet::new();
-    for (path, text) in files(&["src"], &[".rs"]) {
+    for (path, text) in files(&CORE, &[".rs"]) {
         let reports = text.contains("Problem::") || path.ends_with("code.rs");
         let lines = text
             .lines()

@@ -8,8 +8,6 @@
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
 mod driver;
-mod inventories;
-mod platforms;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -18,6 +16,8 @@ use headroom::format::import::{
     each_in, gather, preview,
 };
 use headroom::format::{document, link};
+
+use test_support::samples::{inventories, platforms};
 
 use driver::{Random, check};
 

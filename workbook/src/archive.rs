@@ -2,9 +2,9 @@
 
 use std::io::{Cursor, Read};
 
-use headroom::base::problem::Problem;
-use headroom::format::import::{Sheet, csv, decode_text};
-use headroom::format::limits;
+use headroom_document::limits;
+use headroom_import::{Sheet, csv, decode_text};
+use headroom_model::base::problem::Problem;
 use zip::ZipArchive;
 
 use crate::measure::{oversized, unreadable};

@@ -11,7 +11,7 @@ mod measure;
 mod place;
 mod read;
 
-use headroom::format::import::{Content, Progress};
+use headroom_import::{Content, Progress};
 pub use read::{read, read_telling};
 
 /// What is in a file: the sheets of a workbook, or of an archive of tables, and otherwise its bytes.

@@ -12,9 +12,9 @@
 
 use std::io::Read;
 
-use headroom::base::problem::{Place, Problem};
-use headroom::format::import::Progress;
-use headroom::format::{code, limits};
+use headroom_document::{code, limits};
+use headroom_import::Progress;
+use headroom_model::base::problem::{Place, Problem};
 use memchr::{memchr, memmem, memrchr};
 use zip::ZipArchive;
 

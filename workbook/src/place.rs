@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::io::{Cursor, Read, Result, Seek, SeekFrom};
 use std::rc::Rc;
 
-use headroom::format::import::Progress;
+use headroom_import::Progress;
 
 /// The bytes of a file, which remember where they were read last.
 pub(crate) struct Placed<'a> {

@@ -6,9 +6,9 @@
 //! that it can be said which sheets were not read.
 
 use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader};
-use headroom::base::problem::Problem;
-use headroom::format::import::{Progress, Row, Sheet, may_be_titles, places_read};
-use headroom::format::limits;
+use headroom_document::limits;
+use headroom_import::{Progress, Row, Sheet, may_be_titles, places_read};
+use headroom_model::base::problem::Problem;
 
 use crate::archive;
 use crate::measure::{measure, oversized, unreadable};

@@ -55,20 +55,23 @@ pub enum Part {
     ProgramInParts(&'static str),
 }
 
-/// What a module is compiled for, which is a profile in `Cargo.toml`.
-#[derive(Debug, Clone, Copy)]
+/// What a module is optimized for.
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Aim {
-    /// Everybody waits for it.
+    /// Download size, for a library that may run in any JavaScript engine.
+    Library,
+    /// Download size, in the web app.
     Size,
-    /// Whoever needs it has much for it to do.
+    /// Speed, in the web app.
     Speed,
 }
 
 impl Aim {
+    /// The profile in `Cargo.toml`.
     fn profile(self) -> &'static str {
         match self {
-            Aim::Size => "release",
-            Aim::Speed => "quick",
+            Aim::Library => "module",
+            Aim::Size | Aim::Speed => "web",
         }
     }
 }
@@ -103,9 +106,7 @@ impl Module {
 
     /// The command that compiles it.
     pub fn compilation(&self) -> Outcome<Command> {
-        let lock = std::fs::read_to_string(crate::root().join("Cargo.lock"));
-        same_version(&lock.unwrap_or_default())?;
-        tools::require_target(WASM)?;
+        require_toolchain()?;
         let mut cargo = process::cargo();
         cargo.args(["rustc", "--profile", self.aim.profile()]);
         cargo.args(["--package", self.package, "--target", WASM]);
@@ -119,15 +120,26 @@ impl Module {
                 }
             }
             Part::Program(program) => {
-                cargo.args(["--bin", program]);
+                cargo.args(["--bin", program, "--"]);
             }
             Part::ProgramInParts(program) => {
                 cargo.args(["--bin", program, "--", "-Clink-arg=--emit-relocs"]);
             }
         }
+        if self.aim == Aim::Speed {
+            // The level of the program is the level of the link-time optimization.
+            cargo.arg("-Copt-level=s");
+        }
         cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags(self.aim));
         Ok(cargo)
     }
+}
+
+/// Installs the WebAssembly target, and checks that both halves of wasm-bindgen have one version.
+pub fn require_toolchain() -> Outcome {
+    let lock = std::fs::read_to_string(crate::root().join("Cargo.lock"));
+    same_version(&lock.unwrap_or_default())?;
+    tools::require_target(WASM)
 }
 
 /// Where Cargo puts what it builds.
@@ -137,7 +149,7 @@ pub fn target_folder() -> PathBuf {
 }
 
 /// Writes the module and its JavaScript to `folder`, as the command-line tool would, and reads them.
-fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<Bindings> {
+pub fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<Bindings> {
     let not_bound = |problem| {
         Failure::new(format!(
             "{} cannot be bound: {problem:#}.",
@@ -153,27 +165,15 @@ fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<Bindi
     bindgen.keep_lld_exports(!later.is_empty());
     // So that `init()` finds the WebAssembly file beside the JavaScript, as the command-line tool has it.
     bindgen.omit_default_module_path(false);
-    let mut output = bindgen
-        .web(true)
-        .and_then(|bindgen| bindgen.generate_output())
-        .map_err(not_bound)?;
-    let mut names = Vec::new();
-    let imports = output.wasm_mut().imports.iter_mut();
-    for (number, import) in imports
-        .filter(|one| one.module != parts::LOADER)
-        .enumerate()
-    {
-        let long = std::mem::replace(&mut import.name, format!("i{number}"));
-        names.push((long, import.name.clone()));
-    }
-    output.emit(folder).map_err(not_bound)?;
+    let bindgen = bindgen.web(true).map_err(not_bound)?;
+    bindgen.generate(folder).map_err(not_bound)?;
     let read = |file: String| {
         let path = folder.join(file);
         std::fs::read(&path).map_err(Failure::at(&path))
     };
     let bindings = Bindings {
         wasm: read(format!("{name}_bg.wasm"))?,
-        javascript: shorten(&read(format!("{name}.js"))?, &names).into_bytes(),
+        javascript: read(format!("{name}.js"))?,
         typescript: read(format!("{name}.d.ts"))?,
         later,
     };
@@ -183,18 +183,6 @@ fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<Bindi
         ));
     }
     Ok(bindings)
-}
-
-/// Gives imports the short names that they have in the module: a hash in each name, in both files, cannot be
-/// compressed. As the name of a property it is followed by a colon or a parenthesis.
-fn shorten(javascript: &[u8], names: &[(String, String)]) -> String {
-    let mut text = String::from_utf8_lossy(javascript).into_owned();
-    for (long, short) in names {
-        for end in [":", "("] {
-            text = text.replace(&format!(" {long}{end}"), &format!(" {short}{end}"));
-        }
-    }
-    text
 }
 
 /// Compiler flags: panic messages name crates, not the folders of the machine that built them,
@@ -212,9 +200,9 @@ fn rustflags(aim: Aim) -> OsString {
     folders.sort();
     folders.push(crate::root());
     let mut flags = OsString::from(match aim {
-        Aim::Size => "",
+        Aim::Library => "",
         // Every browser that has the page's colours, `light-dark()`, has these instructions.
-        Aim::Speed => "-Ctarget-feature=+simd128",
+        Aim::Size | Aim::Speed => "-Ctarget-feature=+simd128",
     });
     for folder in folders {
         if !flags.is_empty() {

@@ -10,7 +10,7 @@ use crate::compress;
 use crate::failure::{Failure, Outcome};
 use crate::site::{self, Files};
 
-/// A site in memory, compressed beforehand.
+/// A site in memory.
 pub struct Served(BTreeMap<String, File>);
 
 struct File {
@@ -18,8 +18,8 @@ struct File {
     cache: &'static str,
     hash: String,
     raw: Vec<u8>,
-    gzip: Vec<u8>,
-    brotli: Vec<u8>,
+    /// The content in each encoding, the preferred one first.
+    compressed: Vec<(&'static str, Vec<u8>)>,
 }
 
 /// What is sent back.
@@ -31,7 +31,20 @@ struct Answer<'site> {
 }
 
 impl Served {
+    /// The site with each file compressed in advance, as a static host has it.
     pub fn new(site: Files) -> Self {
+        let mut served = Self::uncompressed(site);
+        for file in served.0.values_mut() {
+            file.compressed = vec![
+                ("br", compress::brotli(&file.raw)),
+                ("gzip", compress::gzip(&file.raw)),
+            ];
+        }
+        served
+    }
+
+    /// The site without compression, which would take longer than a development build.
+    pub fn uncompressed(site: Files) -> Self {
         Self(
             site.into_iter()
                 .map(|(name, content)| (name.clone(), File::new(&name, content)))
@@ -95,19 +108,16 @@ impl File {
                 "no-cache"
             },
             hash: site::hash(&raw),
-            gzip: compress::gzip(&raw),
-            brotli: compress::brotli(&raw),
+            compressed: Vec::new(),
             raw,
         }
     }
 
     fn encoded(&self, accepted: &str) -> (Option<&'static str>, &[u8]) {
-        if accepts(accepted, "br") {
-            (Some("br"), &self.brotli)
-        } else if accepts(accepted, "gzip") {
-            (Some("gzip"), &self.gzip)
-        } else {
-            (None, &self.raw)
+        let mut offered = self.compressed.iter();
+        match offered.find(|(coding, _)| accepts(accepted, coding)) {
+            Some((coding, content)) => (Some(coding), content),
+            None => (None, &self.raw),
         }
     }
 }

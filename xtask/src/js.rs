@@ -11,7 +11,7 @@ pub const MODULE: Module = Module {
     package: "headroom",
     part: Part::Library(&["js"]),
     name: "headroom",
-    aim: Aim::Size,
+    aim: Aim::Library,
 };
 
 const PACKAGE: &str = "{\n  \"name\": \"headroom\",\n  \"private\": true,\n  \"type\": \"module\",\n  \

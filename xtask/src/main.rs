@@ -9,12 +9,14 @@ mod bench;
 mod bindings;
 mod cli;
 mod compress;
+mod development;
 mod dist;
 mod failure;
 mod http;
 mod inline;
 mod js;
 mod npm;
+mod package;
 mod page;
 mod parts;
 mod process;
@@ -37,7 +39,7 @@ use failure::Outcome;
 #[derive(Debug, PartialEq, Parser)]
 #[command(name = "cargo xtask", arg_required_else_help = true)]
 enum Command {
-    /// Build the page, serve it on this machine, rebuild on every change
+    /// Serve a development build of the web app on this machine, and rebuild it on every change
     Serve(serve::Options),
     /// Write the static site to dist/, compressed beforehand, and print its size
     Dist,
@@ -130,7 +132,10 @@ mod tests {
         );
         check(
             &["test", "--fast"],
-            Command::Test(test::Options { fast: true }),
+            Command::Test(test::Options {
+                fast: true,
+                skip_native: false,
+            }),
         );
         check(
             &["bench", "packing", "--full"],

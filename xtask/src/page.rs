@@ -40,6 +40,11 @@ pub fn build() -> Outcome<Files> {
         sources.insert(format!("{name}_bg.wasm"), bindings.wasm);
         sources.extend(bindings.later);
     }
+    assemble(sources)
+}
+
+/// Turns the static files and the modules into the site as it is served.
+pub fn assemble(mut sources: Files) -> Outcome<Files> {
     for (name, content) in &mut sources {
         *content = slim::slim(name, std::mem::take(content));
     }

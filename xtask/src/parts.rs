@@ -11,7 +11,7 @@ use crate::failure::{Failure, Outcome};
 use crate::site::Files;
 
 /// The script from which the first part imports what loads the others.
-pub const LOADER: &str = "./parts.js";
+const LOADER: &str = "./parts.js";
 
 /// Cuts a module that was linked with relocations: the path of its first part in `folder`, and the later ones as
 /// files whose names begin with `name`.

@@ -1,15 +1,15 @@
-//! How is the page tried while working on it? Built as it will be published, served on this machine only, and built
-//! again when a source changes. While a build fails, the last good page stays.
+//! Serves the development build on the loopback address, and rebuilds it when a source changes.
+//! While a build fails, the last good one stays.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Instant;
 
-use crate::dist;
 use crate::failure::{Failure, Outcome};
 use crate::http::{self, Served};
 use crate::page;
 use crate::watch::Sources;
+use crate::{development, dist};
 
 /// Options of `cargo xtask serve`.
 #[derive(Debug, PartialEq, clap::Args)]
@@ -25,21 +25,18 @@ pub struct Options {
 /// Serves the page until the process is ended.
 pub fn run(options: &Options) -> Outcome {
     let sources = Sources::now();
-    let files = if options.no_build {
-        read_dist()?
+    let site = Site::new(if options.no_build {
+        Served::new(read_dist()?)
     } else {
-        page::build()?
-    };
-    let site = Site::new(files);
+        Served::uncompressed(development::build()?)
+    });
     let listener = listen(options.port)?;
     let address = listener
         .local_addr()
         .map_err(|problem| Failure::new(format!("no address: {problem}.")))?;
     println!("Headroom is at http://{address}/ (end with Ctrl-C)");
     if !options.no_build {
-        println!(
-            "Changes in src/, www/ and Cargo.toml are built as they are saved; then reload the page."
-        );
+        println!("Changed sources are rebuilt when you save them; then reload the page.");
         let site = site.clone();
         std::thread::spawn(move || rebuild(&site, sources));
     }
@@ -51,8 +48,8 @@ pub fn run(options: &Options) -> Outcome {
 struct Site(Arc<RwLock<Arc<Served>>>);
 
 impl Site {
-    fn new(files: crate::site::Files) -> Self {
-        Self(Arc::new(RwLock::new(Arc::new(Served::new(files)))))
+    fn new(served: Served) -> Self {
+        Self(Arc::new(RwLock::new(Arc::new(served))))
     }
 
     fn current(&self) -> Arc<Served> {
@@ -60,7 +57,7 @@ impl Site {
     }
 
     fn replace(&self, files: crate::site::Files) {
-        let served = Arc::new(Served::new(files));
+        let served = Arc::new(Served::uncompressed(files));
         *self.0.write().unwrap_or_else(PoisonError::into_inner) = served;
     }
 }
@@ -70,7 +67,7 @@ fn rebuild(site: &Site, mut sources: Sources) {
         sources.wait_for_change();
         sources = Sources::now();
         let start = Instant::now();
-        match page::build() {
+        match development::build() {
             Ok(files) => {
                 site.replace(files);
                 println!(
@@ -79,7 +76,7 @@ fn rebuild(site: &Site, mut sources: Sources) {
                 );
             }
             Err(failure) => {
-                println!("error: {failure}\nThe last good page stays until this is mended.")
+                println!("error: {failure}\nThe last good build stays until this is fixed.")
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Is everything right? One step after another, the quick ones first; the first failure ends the run.
+//! Runs every check and test, the quick ones first. The first failure ends the run.
 //!
 //! The last step is a test runner, and nothing is printed after its summary.
 
@@ -10,7 +10,7 @@ use crate::ahead::Ahead;
 use crate::bindings::WASM;
 use crate::failure::{Failure, Outcome};
 use crate::process::{self, cargo, program};
-use crate::{dist, js, npm, page, tools};
+use crate::{dist, js, npm, package, page, tools};
 
 /// The target on which the core's tests run as WebAssembly: it has files and a standard output.
 const WASI: &str = "wasm32-wasip1";
@@ -18,89 +18,60 @@ const WASI: &str = "wasm32-wasip1";
 /// Options of `cargo xtask test`.
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub struct Options {
-    /// Leave out what needs a browser
+    /// Leave out the optimized builds, the packages and the browsers
     #[arg(long)]
     pub fast: bool,
+    /// Leave out what `cargo test --workspace` runs
+    #[arg(long)]
+    pub skip_native: bool,
 }
 
-/// One thing that can be right or wrong.
-struct Step {
-    title: &'static str,
-    run: fn() -> Outcome,
-}
+/// The title of a step, and what it runs.
+type Step = (&'static str, fn() -> Outcome);
 
-const CHECKS: [Step; 5] = [
-    Step {
-        title: "Format",
-        run: format,
-    },
-    Step {
-        title: "Lints, on this machine",
-        run: clippy_native,
-    },
-    Step {
-        title: "Lints of the page",
-        run: clippy_page,
-    },
-    Step {
-        title: "Lints of the JavaScript module",
-        run: clippy_js,
-    },
-    Step {
-        title: "Examples in the documentation",
-        run: doctests,
-    },
+const LINTS: [Step; 4] = [
+    ("Format", format),
+    ("Lints of scripts and workflows", other_lints),
+    ("Clippy, native", clippy_native),
+    ("Clippy, WebAssembly", clippy_wasm),
+];
+const NATIVE: Step = ("Native tests", native_tests);
+const WASI_TESTS: Step = ("Tests of the core as WebAssembly", wasm_tests);
+const RELEASE: [Step; 5] = [
+    ("Packages of the CLI", package::check),
+    ("Optimized site", dist::run),
+    ("JavaScript module and npm package", javascript),
+    ("Tools of the browser tests", browser_packages),
+    ("Tests in browsers and in Node.js", browser_tests),
 ];
 
-const CORE_AS_WASM: Step = Step {
-    title: "Tests of the core, as WebAssembly",
-    run: wasm_tests,
-};
-const NATIVE: Step = Step {
-    title: "Tests, on this machine",
-    run: native_tests,
-};
-
-const BROWSER: [Step; 4] = [
-    Step {
-        title: "Page",
-        run: dist::run,
-    },
-    Step {
-        title: "JavaScript module and package",
-        run: javascript,
-    },
-    Step {
-        title: "Packages of the browser tests",
-        run: browser_packages,
-    },
-    Step {
-        title: "Tests in the browser and in Node.js",
-        run: browser_tests,
-    },
-];
-
-/// Runs every step.
+/// Runs the steps that the options select.
 pub fn run(options: &Options) -> Outcome {
-    let mut steps: Vec<Step> = CHECKS.into_iter().chain([CORE_AS_WASM, NATIVE]).collect();
+    let mut steps = LINTS.to_vec();
+    if !options.skip_native {
+        steps.push(NATIVE);
+    }
+    steps.push(WASI_TESTS);
     let mut modules = Vec::new();
     if !options.fast {
-        steps.extend(BROWSER);
+        steps.extend(RELEASE);
         modules.extend(page::MODULES.into_iter().chain([js::MODULE]));
     }
     let _ahead = Ahead::start(modules)?;
     let count = steps.len();
-    for (number, step) in (1..).zip(&steps) {
-        println!("\n== {number}/{count} {} ==", step.title);
+    for (number, (title, run)) in (1..).zip(steps) {
+        println!("\n== {number}/{count} {title} ==");
         let start = Instant::now();
-        (step.run)().map_err(|failure| {
-            Failure::new(format!("step {number}, \"{}\": {failure}", step.title))
-        })?;
+        run().map_err(|failure| Failure::new(format!("step {number}, \"{title}\": {failure}")))?;
         if number < count {
-            println!("-- {}: {:.1} s", step.title, start.elapsed().as_secs_f32());
+            println!("-- {title}: {:.1} s", start.elapsed().as_secs_f32());
         }
     }
     Ok(())
+}
+
+fn other_lints() -> Outcome {
+    process::run(program("bash").arg(".ci/lint"))
 }
 
 fn format() -> Outcome {
@@ -112,34 +83,17 @@ fn clippy_native() -> Outcome {
     clippy(&["--workspace", "--all-targets"])
 }
 
-fn clippy_page() -> Outcome {
+/// The web app, the benchmarks and the JavaScript bindings in one run, so that the core is checked once.
+fn clippy_wasm() -> Outcome {
     tools::require_target(WASM)?;
-    clippy(&[
-        "--package",
-        "headroom-www",
-        "--package",
-        "headroom-workbook",
-        "--package",
-        "headroom-bench",
-        "--lib",
-        "--bin",
-        "page",
-        "--bin",
-        "inventory",
-        "--target",
-        WASM,
-    ])
-}
-
-fn clippy_js() -> Outcome {
-    clippy(&[
-        "--package",
-        "headroom",
-        "--features",
-        "js",
-        "--target",
-        WASM,
-    ])
+    let packages = ["headroom", "headroom-www", "headroom-bench"];
+    let mut selection: Vec<&str> = packages
+        .iter()
+        .flat_map(|name| ["--package", name])
+        .collect();
+    selection.extend(["--lib", "--bin", "page", "--bin", "inventory"]);
+    selection.extend(["--features", "headroom/js", "--target", WASM]);
+    clippy(&selection)
 }
 
 fn clippy(selection: &[&str]) -> Outcome {
@@ -152,17 +106,8 @@ fn clippy(selection: &[&str]) -> Outcome {
     )
 }
 
-/// Of the whole workspace, as the other tests are: with other features the core would be compiled once more.
-fn doctests() -> Outcome {
-    process::run(cargo().args(["test", "--doc", "--workspace"]))
-}
-
 fn native_tests() -> Outcome {
-    if tools::has_nextest() {
-        process::run(cargo().args(["nextest", "run", "--workspace"]))
-    } else {
-        process::run(cargo().args(["test", "--workspace", "--lib", "--bins", "--tests"]))
-    }
+    process::run(cargo().args(["test", "--workspace"]))
 }
 
 /// The same tests of the core as on this machine, unchanged, compiled to WebAssembly and run by Node.js
@@ -170,15 +115,16 @@ fn native_tests() -> Outcome {
 fn wasm_tests() -> Outcome {
     tools::require_target(WASI)?;
     tools::require_node(false)?;
-    process::run(cargo().args([
-        "test",
-        "--target",
-        WASI,
-        "--package",
-        "headroom",
-        "--lib",
-        "--tests",
-    ]))
+    let native_only = [
+        "headroom-cli",
+        "headroom-www",
+        "headroom-workbook",
+        "headroom-bench",
+        "xtask",
+    ];
+    let mut test = cargo();
+    test.args(["test", "--target", WASI, "--workspace", "--lib", "--tests"]);
+    process::run(test.args(native_only.iter().flat_map(|name| ["--exclude", name])))
 }
 
 fn javascript() -> Outcome {

@@ -42,11 +42,6 @@ pub fn require_component(component: &str, command: &str) -> Outcome {
     })
 }
 
-/// Whether `cargo nextest` is there.
-pub fn has_nextest() -> bool {
-    process::output(process::cargo().args(["nextest", "--version"])).is_some()
-}
-
 /// Makes sure that a recent Node.js is on the PATH, and npm where it is needed.
 pub fn require_node(with_npm: bool) -> Outcome {
     let mut missing = Vec::new();

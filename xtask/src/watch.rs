@@ -6,7 +6,14 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
 /// What the page is built from.
-const WATCHED: [&str; 3] = ["src", "www", "Cargo.toml"];
+const WATCHED: [&str; 6] = [
+    "crates",
+    "src",
+    "workbook",
+    "www",
+    "examples/plans",
+    "Cargo.toml",
+];
 
 const INTERVAL: Duration = Duration::from_millis(300);
 

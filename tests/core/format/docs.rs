@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use headroom::model::PlatformId;
 
-const CODES: &str = include_str!("../../../src/format/code.rs");
-const FIELDS: &str = include_str!("../../../src/format/document/fields.rs");
-const LINK_FIELDS: &str = include_str!("../../../src/format/link_codec/keys.rs");
+const CODES: &str = include_str!("../../../crates/document/src/code.rs");
+const FIELDS: &str = include_str!("../../../crates/document/src/document/fields.rs");
+const LINK_FIELDS: &str = include_str!("../../../crates/document/src/link_codec/keys.rs");
 const PROBLEMS: &str = include_str!("../../../docs/problems.md");
 const DOCUMENT: &str = include_str!("../../../docs/document.md");
 

@@ -14,8 +14,8 @@ use headroom::units::{ByteRate, Memory, Percent};
 use proptest::prelude::*;
 use serde_json::Value;
 
-use crate::support::arbitrary;
-use crate::support::tables::tables;
+use test_support::arbitrary;
+use test_support::tables::tables;
 
 type Texts = Vec<(String, String)>;
 

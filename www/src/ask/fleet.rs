@@ -1,11 +1,11 @@
 //! Which clusters does an inventory hold, and how does each stand?
 //!
 //! [`TakeEach`] opens the tables that the worker has read for an import. Each plan is then a question
-//! by itself ([`Judge`]), for as many workers as there are. [`Earlier`] answers files of another time at
-//! once, to be compared.
+//! by itself ([`Judge`]), for as many workers as there are. [`Earlier`] opens an earlier export, which
+//! [`JudgeAll`] assesses for the comparison.
 
 use headroom::format::import::{ClusterOpened, Each, each_in};
-use headroom::format::report::fleet::{row, row_of};
+use headroom::format::report::fleet::row;
 use headroom::model::Plan;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use serde::{Deserialize, Serialize};
@@ -77,22 +77,38 @@ impl Ask for Judge {
     }
 }
 
-/// How did the clusters in these files stand? The files come with the question.
+/// Opens the clusters of an earlier export. The files come with the question.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub struct Earlier;
 
 impl Ask for Earlier {
-    type Answer = Result<Fleet, Refusal>;
+    type Answer = Result<Vec<Member>, Refusal>;
 
     fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let each = each_in(desk.tables.read_files(&mut |_| {}).0).map_err(Refusal::of)?;
-        Ok(Fleet::new(each.clusters.iter().map(row_of).collect()))
+        let each = each_in(desk.tables.read_files(&mut |_| {}).0);
+        each.map(members).map_err(Refusal::of)
+    }
+}
+
+/// Assesses each of these clusters.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct JudgeAll(pub Vec<Member>);
+
+impl Ask for JudgeAll {
+    type Answer = Fleet;
+
+    fn answer(self, _: &mut Desk, _: &mut dyn FnMut(Fleet)) -> Fleet {
+        let rows = self.0.into_iter().map(|member| match member.plan {
+            Ok(plan) => row(&member.name, &plan),
+            Err(cause) => FleetCluster::unanswered(&member.name, cause),
+        });
+        Fleet::new(rows.collect())
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Earlier, Judge, TakeEach};
+    use super::{Earlier, Judge, JudgeAll, TakeEach};
     use crate::ask::inventory::{Look, Seen};
     use crate::ask::{Ask, Desk};
     use headroom::base::Status;
@@ -141,6 +157,7 @@ mod tests {
         );
         let before = NOW.replace("B,files,40,2,b2\n", "");
         let before = Earlier.answer(&mut with(&before), &mut |_| {}).unwrap();
+        let before = JudgeAll(before).answer(&mut Desk::default(), &mut |_| {});
         let changes = fleet.changes(&before);
         assert_eq!(changes, ["N+1 lost in B: VM files, 40 GiB, is new."]);
     }

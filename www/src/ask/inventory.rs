@@ -9,12 +9,13 @@
 
 use headroom::base::problem::Problem;
 use headroom::format::import::{
-    Content, Controls, File, Gathered, Kind, Lists, Opened, Options, Progress,
-    detect_and_open_text, each_of, gather_telling, own_part, plans_in,
+    Content, Controls, Draft, File, Gathered, Kind, Opened, Options, Progress, ReportedSlots,
+    add_slot_comparison, detect_and_open_text, each_of, gather_telling, own_part, plans_in,
 };
 use headroom::format::{link, plans};
 use headroom::model::Plan;
 use headroom::report::blocks::AdviceText;
+use headroom_import::Lists;
 use serde::{Deserialize, Serialize};
 
 use super::fleet::{Member, members};
@@ -40,6 +41,8 @@ pub enum Seen {
         outcome: AdviceText,
         /// How many clusters there are.
         clusters: usize,
+        /// vCenter's HA slots, for [`CompareSlots`].
+        slots: Option<Box<ReportedSlots>>,
     },
 }
 
@@ -110,11 +113,31 @@ impl Ask for Choose {
 
 fn preview(desk: &mut Desk, form: &str, own: Option<&Plan>, progress: &mut Progress<'_>) -> Seen {
     let options = desk.tables.options(form);
-    let shown = desk.tables.lists.preview(&options, own, progress);
+    let Draft { preview, slots } = desk.tables.lists.preview(&options, own, progress);
     Seen::Preview {
-        controls: shown.controls,
-        outcome: shown.outcome,
-        clusters: shown.clusters,
+        controls: preview.controls,
+        outcome: preview.outcome,
+        clusters: preview.clusters,
+        slots: slots.map(Box::new),
+    }
+}
+
+/// Adds the comparison with vCenter's HA slots to a preview. It needs the solver, which the module
+/// that reads inventories does not contain.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct CompareSlots {
+    /// The preview without the comparison.
+    pub outcome: AdviceText,
+    /// What vCenter reports.
+    pub slots: Box<ReportedSlots>,
+}
+
+impl Ask for CompareSlots {
+    type Answer = AdviceText;
+
+    fn answer(mut self, _: &mut Desk, _: &mut dyn FnMut(AdviceText)) -> AdviceText {
+        add_slot_comparison(&mut self.outcome, &self.slots);
+        self.outcome
     }
 }
 

@@ -150,6 +150,8 @@ questions! {
     carry::Beside,
     deepen::Deepen,
     deepen::TakeOver,
+    fleet::Judge,
+    fleet::JudgeAll,
     texts::Open,
     texts::ToLink,
     topics::Glance,
@@ -165,17 +167,17 @@ questions! {
     topics::Compare,
     texts::ToExport,
     learn::Learn,
+    inventory::CompareSlots,
 }
 
 questions! {
-    /// Questions about inventories.
+    /// Questions about inventories. None may need the solver: it would double the size of their module.
     Inventories, First of Files:
     inventory::Look,
     inventory::Choose,
     inventory::Take,
     inventory::ReadRows,
     fleet::TakeEach,
-    fleet::Judge,
     fleet::Earlier,
 }
 

@@ -1,6 +1,7 @@
 //! Which files are being imported, and what is known of them from question to question?
 
-use headroom::format::import::{Content, File, Lists, Options, Progress};
+use headroom::format::import::{Content, File, Options, Progress};
+use headroom_import::Lists;
 use headroom_workbook::{content as content_of, is_packed};
 
 /// What is being looked at.

@@ -3,11 +3,10 @@
 //! The build cuts the module at the functions that are marked: what only they lead to is a part, which `parts.js`
 //! loads when one of them is first called.
 
-use headroom_www::{Modules, Part, Usual, Verdicts, Views};
+use headroom_www::{Modules, Part, Verdicts};
 use js_sys::Function;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 /// Starts the page. Its workers begin with the script at `worker_url`, and get this compiled `module`;
 /// `inventory_url` is the script of the workers that read inventories, and `answer` the function below.
@@ -28,21 +27,46 @@ pub async fn answer(question: Vec<u8>, about: Option<Vec<u8>>, tell: Function) -
     let about = about.as_deref();
     match Part::of(&question)? {
         Part::First => headroom_www::answer::<Verdicts>(&question, about, &tell),
-        Part::Usual => usual(&question, about, &tell).await.ok()?,
-        Part::Views => for_views(&question, about, &tell).await.ok()?,
+        Part::Usual => parts::usual(&question, about, &tell).await.ok()?,
+        Part::Views => parts::for_views(&question, about, &tell).await.ok()?,
     }
 }
 
-type Answer = Result<Option<Vec<u8>>, SplitLoaderError>;
+#[cfg(not(feature = "unsplit"))]
+mod parts {
+    use headroom_www::{Usual, Views};
+    use js_sys::Function;
+    use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-#[wasm_split(usual, fallible)]
-fn usual(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
-    Ok(headroom_www::answer::<Usual>(question, about, tell))
+    type Answer = Result<Option<Vec<u8>>, SplitLoaderError>;
+
+    #[wasm_split(usual, fallible)]
+    pub fn usual(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
+        Ok(headroom_www::answer::<Usual>(question, about, tell))
+    }
+
+    #[wasm_split(views, fallible)]
+    pub fn for_views(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
+        Ok(headroom_www::answer::<Views>(question, about, tell))
+    }
 }
 
-#[wasm_split(views, fallible)]
-fn for_views(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
-    Ok(headroom_www::answer::<Views>(question, about, tell))
+#[cfg(feature = "unsplit")]
+mod parts {
+    use std::convert::Infallible;
+
+    use headroom_www::{Usual, Views};
+    use js_sys::Function;
+
+    type Answer = Result<Option<Vec<u8>>, Infallible>;
+
+    pub async fn usual(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
+        Ok(headroom_www::answer::<Usual>(question, about, tell))
+    }
+
+    pub async fn for_views(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
+        Ok(headroom_www::answer::<Views>(question, about, tell))
+    }
 }
 
 fn main() {}

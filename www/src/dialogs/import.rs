@@ -13,12 +13,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlFormElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::ask::Files;
+use crate::ask::Plans;
 use crate::ask::fleet::{Member, TakeEach};
-use crate::ask::inventory::{Choose, Look, Seen, Take};
+use crate::ask::inventory::{Choose, CompareSlots, Look, Seen, Take};
 use crate::browser::files::form_text;
 use crate::browser::storage;
-use crate::browser::worker::{Heard, Worker, prepare_each};
+use crate::browser::worker::{Heard, Worker, ask_alone, prepare_each};
 use crate::kit::dialog::close;
 use crate::kit::{Answer, Dialog, Shared, answer};
 use crate::state::open::{Arrived, Refusal};
@@ -55,6 +55,26 @@ struct Preview {
     controls: Shared<Vec<Controls>>,
     outcome: Shared<Answer>,
     clusters: usize,
+    comparison: Option<Shared<CompareSlots>>,
+}
+
+/// The preview's text with the comparison of HA slots, once a worker has made it.
+#[hook]
+fn use_comparison(wanted: Option<Shared<CompareSlots>>) -> Option<Shared<Answer>> {
+    let made = use_state(|| None::<(Shared<CompareSlots>, Shared<Answer>)>);
+    let setter = made.setter();
+    use_effect_with(wanted.clone(), move |wanted| {
+        let asked = wanted.clone().map(|question| {
+            ask_alone(CompareSlots::clone(&question), None, move |heard| {
+                if let Heard::Answer(Some(outcome)) = heard {
+                    setter.set(Some((question.clone(), Shared::new(Answer::from(outcome)))));
+                }
+            })
+        });
+        move || drop(asked)
+    });
+    let (question, outcome) = made.as_ref()?;
+    (Some(question) == wanted.as_ref()).then(|| outcome.clone())
 }
 
 /// Reads files, and asks.
@@ -62,6 +82,7 @@ struct Preview {
 pub fn Import(props: &ImportProps) -> Html {
     let worker = use_memo((), |()| Worker::start());
     let preview = use_state(|| None::<Preview>);
+    let compared = use_comparison(preview.as_ref().and_then(|shown| shown.comparison.clone()));
     // How much of the work is done; `None`: nothing is being worked on.
     let part = use_state(|| Some(0.0));
     // The plan that was asked about last.
@@ -79,15 +100,21 @@ pub fn Import(props: &ImportProps) -> Html {
                 controls,
                 outcome,
                 clusters,
+                slots,
             }) => {
                 if clusters > 1 {
-                    prepare_each::<Files>();
+                    prepare_each::<Plans>();
                 }
+                let comparison = slots.map(|slots| {
+                    let outcome = outcome.clone();
+                    Shared::new(CompareSlots { outcome, slots })
+                });
                 part.set(None);
                 preview.set(Some(Preview {
                     controls: Shared::new(controls),
                     outcome: Shared::new(Answer::from(outcome)),
                     clusters,
+                    comparison,
                 }));
             }
             Some(Seen::Fleet(members)) => end(&props, Some(side_by_side(members, &props.what))),
@@ -212,6 +239,7 @@ pub fn Import(props: &ImportProps) -> Html {
                     controls: Shared::new(controls),
                     outcome: shown.outcome.clone(),
                     clusters: shown.clusters,
+                    comparison: shown.comparison.clone(),
                 }));
             }
         })
@@ -237,7 +265,7 @@ pub fn Import(props: &ImportProps) -> Html {
                     <input type="hidden" name="form" value="1" />
                     { for shown.controls.iter().map(controls) }
                 </div>
-                <div class="advice" role="status">{ answer(&shown.outcome) }</div>
+                <div class="advice" role="status">{ answer(compared.as_ref().unwrap_or(&shown.outcome)) }</div>
                 <div class="dialog-buttons">
                     <span class="error" role="alert">
                         if *is_missing { { "Choose one of the clusters above first." } }

@@ -12,11 +12,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::Page;
-use crate::ask::fleet::{Earlier, Member};
+use crate::ask::fleet::{Earlier, JudgeAll, Member};
 use crate::browser::files;
 use crate::browser::page::pick_files;
 use crate::browser::storage::{InTab, in_tab, keep_in_tab};
-use crate::browser::worker::{Heard, Worker};
+use crate::browser::worker::{Heard, Worker, ask_aside};
 use crate::kit::{Shared, icon, section};
 use crate::state::open::Refusal;
 use crate::state::{Action, Clusters, Look, Notice};
@@ -131,9 +131,16 @@ fn SideBySide(props: &SideBySideProps) -> Html {
             let (kept, earlier) = (worker.clone(), earlier.clone());
             worker.follow(Earlier, None, Some(&chosen), move |heard| {
                 let _ = &kept;
-                if let Heard::Answer(before) = heard {
-                    let before = before.unwrap_or_else(|| Err(Refusal::unanswered()));
-                    earlier.set(Some(Rc::new(before)));
+                let Heard::Answer(members) = heard else {
+                    return;
+                };
+                let earlier = earlier.clone();
+                let show = move |before| earlier.set(Some(Rc::new(before)));
+                match members.unwrap_or_else(|| Err(Refusal::unanswered())) {
+                    Ok(members) => ask_aside(JudgeAll(members), None, move |before| {
+                        show(before.ok_or_else(Refusal::unanswered));
+                    }),
+                    Err(refusal) => show(Err(refusal)),
                 }
             });
         })

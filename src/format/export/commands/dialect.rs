@@ -62,11 +62,15 @@ migrate() {
 }
 "#;
 
-impl MoveTool {
+/// The script syntax of a platform's tool.
+#[derive(Clone, Copy)]
+pub(super) struct Dialect(pub(super) MoveTool);
+
+impl Dialect {
     /// Whether PowerShell reads it.
     pub(super) fn is_powershell(self) -> bool {
         matches!(
-            self,
+            self.0,
             MoveTool::ClusterExe
                 | MoveTool::FirstPowerShell
                 | MoveTool::PowerShell
@@ -90,12 +94,12 @@ impl MoveTool {
 
     /// Whether it can move a running VM by saving and restoring it.
     pub(super) fn saves(self) -> bool {
-        !matches!(self, MoveTool::PowerCli | MoveTool::Proxmox)
+        !matches!(self.0, MoveTool::PowerCli | MoveTool::Proxmox)
     }
 
     /// What a reader has to know before running the commands.
     pub(super) fn remarks(self) -> &'static [&'static str] {
-        match self {
+        match self.0 {
             MoveTool::ClusterExe => &[
                 "Run it in PowerShell on a node. Groups are taken to have the names of their VMs.",
             ],
@@ -121,7 +125,7 @@ impl MoveTool {
 
     /// What stands before the first command.
     pub(super) fn beginning(self) -> &'static str {
-        match self {
+        match self.0 {
             MoveTool::ClusterExe => {
                 "\n$ErrorActionPreference = 'Stop'\nfunction Assert-Moved { if ($LASTEXITCODE -ne 0) { throw 'The group did not move.' } }\n"
             }
@@ -144,7 +148,7 @@ impl MoveTool {
         // Hosts are in addresses, and are taken for options where they look like some.
         let (from, to) = (plain(&step.from)?, plain(&step.to)?);
         let vm = shell(&step.vm)?;
-        Some(match (self, step.way) {
+        Some(match (self.0, step.way) {
             (MoveTool::Proxmox, Mode::Restarted) => format!("restart_on {vm} '{from}' '{to}'"),
             (MoveTool::Xe, Mode::StartedAnew) => {
                 format!("xe vm-shutdown vm={vm}\nxe vm-start vm={vm} on='{to}'")
@@ -192,7 +196,7 @@ impl MoveTool {
             powershell(&step.from)?,
             powershell(&step.to)?,
         );
-        Some(match (self, step.way) {
+        Some(match (self.0, step.way) {
             // The module of Hyper-V came with Windows Server 2012; before, a group that stops saves its VM.
             (MoveTool::PowerShell, Mode::StartedAnew) => format!(
                 "Stop-VM -Name {vm} -ComputerName {from}\n\

@@ -7,10 +7,10 @@
 mod dialect;
 mod quote;
 
+use dialect::Dialect;
 use quote::remark;
 
 use crate::model::PlatformId;
-use crate::model::platform::MoveTool;
 
 /// How a VM moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -55,12 +55,12 @@ pub struct Script {
 
 /// What the name of a script for a platform ends with: `ps1` or `sh`.
 pub fn ending(platform: PlatformId) -> &'static str {
-    platform.facts().move_tool.ending()
+    Dialect(platform.facts().move_tool).ending()
 }
 
 /// The script for a platform.
 pub fn commands(platform: PlatformId, script: &Script) -> String {
-    let dialect = platform.facts().move_tool;
+    let dialect = Dialect(platform.facts().move_tool);
     let remark = |text: &str| remark(text, dialect.is_powershell());
     let mut text = dialect.first_line().to_owned();
     for sentence in &script.remarks {
@@ -100,7 +100,7 @@ pub fn commands(platform: PlatformId, script: &Script) -> String {
     text
 }
 
-fn title(dialect: MoveTool, number: usize, all: usize, step: &VmMove) -> String {
+fn title(dialect: Dialect, number: usize, all: usize, step: &VmMove) -> String {
     let way = match step.way {
         Mode::Live => "live",
         Mode::Quick if dialect.saves() => "saved and restored",

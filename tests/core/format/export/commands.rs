@@ -10,9 +10,9 @@ use headroom::model::{Plan, PlatformId};
 use headroom::settings::Effort;
 use proptest::prelude::*;
 
-use crate::support::arbitrary;
-use crate::support::powershell;
-use crate::support::three::three_hosts;
+use test_support::arbitrary;
+use test_support::powershell;
+use test_support::three::three_hosts;
 
 fn step(vm: &str, way: Mode) -> VmMove {
     VmMove {

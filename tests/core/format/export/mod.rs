@@ -10,8 +10,8 @@ use headroom::settings::Effort;
 use headroom::units::Memory;
 use proptest::prelude::*;
 
-use crate::support::three::three_hosts;
-use crate::support::{arbitrary, laws};
+use test_support::three::three_hosts;
+use test_support::{arbitrary, laws};
 
 /// The first of three hosts carries too much.
 fn plan(platform: PlatformId) -> Plan {

@@ -12,8 +12,8 @@ use headroom::units::{BitRate, Percent};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::support::arbitrary;
-use crate::support::plain::plain;
+use test_support::arbitrary;
+use test_support::plain::plain;
 
 const DOCUMENTATION: &str = include_str!("../../../../docs/report.md");
 

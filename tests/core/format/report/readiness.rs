@@ -4,7 +4,7 @@ use headroom::format::report::{self, Options};
 use headroom::model::{Service, Takeover};
 use serde_json::json;
 
-use crate::support::plain::plain;
+use test_support::plain::plain;
 
 #[test]
 fn services_and_checks_are_reported_with_advice() {

@@ -8,9 +8,9 @@ use headroom::units::{Memory, Percent};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::support::json_schema::problems_by;
-use crate::support::three::three_hosts;
-use crate::support::{arbitrary, laws};
+use test_support::json_schema::problems_by;
+use test_support::three::three_hosts;
+use test_support::{arbitrary, laws};
 
 const SCHEMA: &str = include_str!("../../../../docs/schema/report-v1.schema.json");
 

@@ -1,0 +1,13 @@
+//! Advice, outages, vendor rules, readiness checks and proofs.
+//!
+//! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
+
+pub mod advice;
+pub mod outage;
+pub mod proof;
+pub mod readiness;
+pub mod rules;
+
+use headroom_assess::{assess, migration};
+use headroom_model::{base, model, settings, units};
+use headroom_solver::{audit, cluster, packing, placement, survival, validate};

@@ -1,0 +1,9 @@
+//! Integration tests of `headroom-analysis`, through the public paths of the `headroom` facade.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
+
+mod advice;
+mod outage;
+mod proof;
+mod readiness;
+mod rules;

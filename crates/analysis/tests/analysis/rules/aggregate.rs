@@ -1,0 +1,32 @@
+//! Sums of all hosts, which hide that no single one has room.
+
+use headroom::rules::Agreement;
+
+use test_support::plain::plain;
+use test_support::rules::{all_reserved, ask};
+
+/// Four hosts of 10 with a VM of 6 each: 40 − 24 = 16 are 40 %, more than 25 %; 24 / 10 are 3
+/// hosts and one more is there; 24 ≤ 30. But 4 are free everywhere.
+#[test]
+fn sums_mislead() {
+    let plan = all_reserved(&plain(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
+    for (rule, line) in [
+        ("aggregate", "memory | 24 GiB | 40 GiB | 30 GiB | yes"),
+        ("node-count", "24 GiB | 10 GiB | 3 | 4 | 4"),
+        (
+            "vsphere-percentage",
+            "memory | 24 GiB | 40 GiB | 40 % | 25 % | 15 % | yes",
+        ),
+    ] {
+        let asked = ask(&plan, rule);
+        assert_eq!(asked.agreement, Agreement::YesThoughNo, "{rule}");
+        assert!(
+            asked
+                .why
+                .starts_with("It overlooks the loss of h0, where v0"),
+            "{}",
+            asked.why
+        );
+        asked.has(&[line]);
+    }
+}

@@ -1,0 +1,191 @@
+//! Which rules make the answer "no"?
+//!
+//! A rule is to blame if the answer would be yes without it. Each rule of the plan is lifted
+//! by itself; if none alone is to blame, all together, and of these only the ones without which
+//! lifting the others does not help. What is left when even all do not help is room.
+
+use crate::base::Interner;
+use crate::cluster::{Cluster, HostIndex, Placement};
+use crate::model::Plan;
+use crate::packing::bounds::Reason;
+use crate::placement::{self, Answer};
+use crate::settings::Effort;
+use crate::survival::restart::Restart;
+use crate::survival::{self, Level, Situation, Verdict};
+use crate::validate;
+
+/// A rule of the plan.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum VmRule {
+    /// VMs of this group must not share a host.
+    AntiAffinity(String),
+    /// VMs of this group must share a host.
+    Affinity(String),
+    /// VMs may run only on these hosts.
+    PossibleOwners(Vec<String>),
+    /// VMs that cannot leave their hosts.
+    HostBound,
+    /// VMs whose disks only some hosts have.
+    CopiesOn,
+    /// No host runs more than a number of VMs.
+    VmsPerHost,
+}
+
+/// The rules that make an answer "no".
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Blame {
+    /// The rules; empty: none is to blame, or it was not looked for.
+    pub rules: Vec<VmRule>,
+    /// Whether all these rules must be lifted together; otherwise any one is enough.
+    pub together: bool,
+}
+
+/// More VMs times rules than this are not looked at: the plan is built anew for each rule.
+const MOST_WORK: usize = 16_000;
+
+/// The rules without which the first loss that certainly fails would be survived.
+pub(crate) fn of_restart(
+    plan: &Plan,
+    cluster: &Cluster,
+    placement: &Placement,
+    levels: &[Level],
+    effort: Effort,
+) -> Blame {
+    let failing = levels.iter().find(|level| level.verdict == Verdict::Fails);
+    let Some(worst) = failing.and_then(|level| level.worst.as_ref()) else {
+        return Blame::default();
+    };
+    let at_once = !matches!(worst.reason, Some(Reason::NoRestart { .. }));
+    if worst.hosts.is_empty() || !at_once {
+        return Blame::default();
+    }
+    let survives = |lifted: &Cluster| {
+        let placement = same_places(cluster, placement, lifted);
+        let situation = Situation::new(lifted, &placement);
+        let restart = survival::test(&situation, &worst.hosts, effort);
+        matches!(restart, Restart::Complete(_))
+    };
+    look(plan, survives)
+}
+
+/// The rules without which some placement would survive. Each takes a search of its own, and explains
+/// an answer that is proved already: so none is worth as much as that.
+pub(crate) fn of_placement(plan: &Plan, planned: &Answer, effort: Effort) -> Blame {
+    let effort = effort.at_most(Effort::QUICK);
+    match planned {
+        Answer::Impossible(_) => look(plan, |lifted| {
+            let answer = placement::plan(lifted, lifted.failures, effort);
+            matches!(answer, Answer::Placed(_))
+        }),
+        _ => Blame::default(),
+    }
+}
+
+fn look(plan: &Plan, is_possible: impl Fn(&Cluster) -> bool) -> Blame {
+    let rules = rules(plan);
+    let most = MOST_WORK / (plan.vm_count() as usize).max(1);
+    let possible_without = |lifted: &[VmRule]| {
+        let mut plan = plan.clone();
+        for rule in lifted {
+            rule.lift(&mut plan);
+        }
+        let cluster = validate::check(&plan).cluster;
+        cluster.is_some_and(|cluster| is_possible(&cluster))
+    };
+    let to_blame: Vec<VmRule> = rules
+        .iter()
+        .take(most)
+        .filter(|rule| possible_without(std::slice::from_ref(rule)))
+        .cloned()
+        .collect();
+    let together = to_blame.is_empty() && rules.len() > 1 && most > 0;
+    if together && possible_without(&rules) {
+        let rules = needed(rules, most, possible_without);
+        Blame {
+            rules,
+            together: true,
+        }
+    } else {
+        Blame {
+            rules: to_blame,
+            together: false,
+        }
+    }
+}
+
+/// Of rules that help when all are lifted those that have to be: each of the first `most` that the
+/// others help without is left out.
+fn needed(
+    mut rules: Vec<VmRule>,
+    most: usize,
+    possible_without: impl Fn(&[VmRule]) -> bool,
+) -> Vec<VmRule> {
+    for rule in rules.clone().into_iter().take(most) {
+        let others = rules.iter().filter(|other| **other != rule);
+        let others: Vec<VmRule> = others.cloned().collect();
+        if possible_without(&others) {
+            rules = others;
+        }
+    }
+    rules
+}
+
+/// Every rule of the plan, once.
+fn rules(plan: &Plan) -> Vec<VmRule> {
+    let mut rules: Interner<VmRule> = Interner::default();
+    for vm in plan.vms.iter().filter(|vm| vm.count > 0) {
+        let groups = [
+            vm.anti_affinity.clone().map(VmRule::AntiAffinity),
+            vm.affinity.clone().map(VmRule::Affinity),
+            vm.host_bound.then_some(VmRule::HostBound),
+            (!vm.copies_on.is_empty()).then_some(VmRule::CopiesOn),
+            (!vm.possible_owners.is_empty())
+                .then(|| VmRule::PossibleOwners(vm.possible_owners.clone())),
+        ];
+        for rule in groups.into_iter().flatten() {
+            rules.insert_full(rule);
+        }
+    }
+    if plan.policy.vms_per_host.is_some() {
+        rules.insert_full(VmRule::VmsPerHost);
+    }
+    rules.into_iter().collect()
+}
+
+impl VmRule {
+    /// Takes the rule out of a plan.
+    #[doc(hidden)]
+    pub fn lift(&self, plan: &mut Plan) {
+        if *self == VmRule::VmsPerHost {
+            plan.policy.vms_per_host = None;
+        }
+        for vm in &mut plan.vms {
+            match self {
+                VmRule::AntiAffinity(name) if vm.anti_affinity.as_ref() == Some(name) => {
+                    vm.anti_affinity = None;
+                }
+                VmRule::Affinity(name) if vm.affinity.as_ref() == Some(name) => vm.affinity = None,
+                VmRule::PossibleOwners(hosts) if vm.possible_owners == *hosts => {
+                    vm.possible_owners.clear();
+                }
+                VmRule::HostBound => vm.host_bound = false,
+                VmRule::CopiesOn => vm.copies_on.clear(),
+                _ => {}
+            }
+        }
+    }
+}
+
+/// A placement's hosts for the same VMs in a cluster with fewer rules, whose units may differ.
+fn same_places(cluster: &Cluster, placement: &Placement, lifted: &Cluster) -> Placement {
+    let host_of = |vm: usize| -> Option<HostIndex> {
+        let vm = cluster.vms.get(vm)?;
+        placement.host_of(vm.unit?)
+    };
+    // Without a rule a VM may run that stayed down: those that must share its host run where they did.
+    let places = lifted.units.iter().map(|unit| {
+        let mut vms = unit.vms.iter();
+        vms.find_map(|vm| host_of(vm.position()))
+    });
+    Placement(places.collect())
+}

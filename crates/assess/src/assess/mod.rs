@@ -1,0 +1,436 @@
+//! One plan in, every answer out.
+//!
+//! [`assess`] is the only entry that the page, the command line and the JavaScript module
+//! use. It is a pure function: the same plan and effort give the same assessment everywhere.
+
+pub mod blocking_rules;
+mod by_site;
+mod further;
+mod restarts;
+pub mod variants;
+
+use crate::assess::blocking_rules::Blame;
+use crate::assess::variants::Variant;
+use crate::audit::{self, Violation};
+use crate::base::problem::Problem;
+use crate::cluster::{Cluster, FailureUnit, HostIndex, Placement, Planned, UnitIndex};
+use crate::migration::VmTimes;
+use crate::model::Plan;
+use crate::packing::bounds::{Reason, refute};
+use crate::packing::exact::{Found, search};
+use crate::packing::into_lots;
+use crate::packing::{Fit, Lot, Need, Order, Put, Ranks, Weights, by_kind, pack, take};
+use crate::placement::{self, Answer, Headroom, Refutation};
+use crate::settings::{Effort, PolicyInForce};
+pub use crate::survival::FailureOutcome;
+use crate::survival::{self, Ground, Level, Situation, Verdict};
+use crate::validate;
+pub use further::Refined;
+#[doc(hidden)]
+pub use restarts::times_away;
+
+/// Everything that Headroom says about a plan.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Assessment {
+    /// What the user should know, errors first.
+    pub problems: Vec<Problem>,
+    /// The policy's values in force.
+    pub policy: PolicyInForce,
+    /// The answers; `None`: some problem is an error.
+    pub answers: Option<Answers>,
+}
+
+/// The answers to the three questions.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Answers {
+    /// The plan in integers.
+    pub cluster: Cluster,
+    /// Where the tested placement comes from.
+    pub basis: Basis,
+    /// The placement that was tested.
+    pub placement: Placement,
+    /// Why units without a host certainly find none; `None`: all have one, or not proved.
+    pub homeless_reason: Option<Reason>,
+    /// What the placement survives: k = 0, 1, 2, …
+    pub levels: Vec<Level>,
+    /// What the cluster stands on besides room: its votes and its data.
+    pub ground: Ground,
+    /// The best placement for the failures to tolerate.
+    pub planned: Answer,
+    /// The rules without which the worst loss would be survived.
+    pub blame_for_loss: Blame,
+    /// The rules without which some placement would survive.
+    pub blame_for_placement: Blame,
+    /// What is survived if demand is counted otherwise.
+    pub variants: Vec<Variant>,
+    /// How many more VMs fit while that many hosts can fail.
+    pub headroom: Headroom,
+    /// How long each VM of each of the plan's groups is away.
+    pub migration: Vec<VmTimes>,
+}
+
+/// Where the tested placement comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Basis {
+    /// The plan says where every VM runs.
+    Given,
+    /// The plan says where some VMs run; Headroom placed this number of others.
+    Completed(u32),
+    /// The plan does not say where VMs run; Headroom placed them.
+    Planned,
+}
+
+/// Answers every question about a plan, as far as the effort allows.
+pub fn assess(plan: &Plan, effort: Effort) -> Assessment {
+    assess_by(plan, [effort; 2], &|situation| {
+        survival::levels(situation, effort)
+    })
+}
+
+/// Answers every question about a plan, but looks at this number of failures only. Only whether it is survived is
+/// worth the effort: what else is said, further VMs among it, is what can be said at once.
+pub fn assess_loss(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
+    let at_once = effort.at_most(Effort::INTERACTIVE);
+    assess_by(plan, [effort, at_once], &|situation| {
+        // More hosts than there are cannot fail: then all do.
+        let units = situation.cluster.failure_units.len() as u32;
+        vec![survival::level(situation, failures.min(units), effort)]
+    })
+}
+
+/// What a placement survives.
+type Levels<'a> = &'a dyn Fn(&Situation) -> Vec<Level>;
+
+/// With the effort for what is survived, and that for all else.
+fn assess_by(plan: &Plan, efforts: [Effort; 2], levels: Levels) -> Assessment {
+    let mut checked = validate::check(plan);
+    let problems = &mut checked.problems;
+    let answers = checked
+        .cluster
+        .map(|cluster| answer(plan, cluster, (efforts, levels), problems));
+    Assessment {
+        problems: checked.problems,
+        policy: checked.policy,
+        answers,
+    }
+}
+
+fn answer(
+    plan: &Plan,
+    cluster: Cluster,
+    ([effort, beside], levels): ([Effort; 2], Levels),
+    problems: &mut Vec<Problem>,
+) -> Answers {
+    let (mut planned, wrong) = placement::plan_checked(&cluster, cluster.failures, effort);
+    problems.extend(wrong.map(|wrong| audit::withheld("A placement", &wrong)));
+    let tested = tested_placement(&cluster, &planned);
+    let wrong = tested.withheld;
+    problems.extend(wrong.map(|wrong| audit::withheld("A completed placement", &wrong)));
+    let (basis, placement, homeless_reason) = (tested.basis, tested.placement, tested.reason);
+    let mut situation = Situation::new(&cluster, &placement);
+    situation.homeless_reason = homeless_reason.clone();
+    let levels = levels(&situation);
+    if planned == Answer::Undecided && is_proved_by(&situation, &levels) {
+        // Nothing better was found than what was tested, but that is good enough.
+        planned = Answer::Placed(Planned {
+            placement: placement.clone(),
+            spares: Vec::new(),
+            by_theorem: false,
+        });
+    }
+    let mut answers = Answers {
+        headroom: placement::headroom(&cluster, cluster.failures, &planned, beside),
+        ground: Ground::of(&cluster),
+        basis,
+        placement,
+        homeless_reason,
+        levels,
+        planned,
+        cluster,
+        blame_for_loss: Blame::default(),
+        blame_for_placement: Blame::default(),
+        variants: Vec::new(),
+        migration: Vec::new(),
+    };
+    answers.conclude(plan, beside);
+    answers
+}
+
+/// Whether the tested placement survives the failures to tolerate, and obeys every rule.
+fn is_proved_by(situation: &Situation, levels: &[Level]) -> bool {
+    let failures = situation.cluster.failures;
+    let survives = |level: &Level| level.failures == failures && level.verdict == Verdict::Survives;
+    levels.iter().any(survives) && situation.is_legal()
+}
+
+/// The placement that is tested.
+pub struct Tested {
+    pub(crate) basis: Basis,
+    #[doc(hidden)]
+    pub placement: Placement,
+    /// Why units without a host certainly find none.
+    reason: Option<Reason>,
+    /// What was wrong with the hosts that were found for VMs without one, and are withheld.
+    withheld: Option<Violation>,
+}
+
+/// The user's placement, completed where it is silent; or the planned one.
+#[doc(hidden)]
+pub fn tested_placement(cluster: &Cluster, planned: &Answer) -> Tested {
+    let given = Placement::given(cluster);
+    let silent = given.0.iter().filter(|home| home.is_none()).count();
+    let as_it_is = |basis: Basis, placement: Placement| Tested {
+        basis,
+        placement,
+        reason: None,
+        withheld: None,
+    };
+    if silent == 0 && !given.0.is_empty() {
+        return as_it_is(Basis::Given, given);
+    }
+    // Of VMs that leave a host in maintenance it is known where they run.
+    let nothing_known = cluster.units.iter().all(|unit| unit.leaves.is_none());
+    let basis = if silent == given.0.len() && nothing_known {
+        Basis::Planned
+    } else {
+        Basis::Completed(silent as u32)
+    };
+    if silent == given.0.len()
+        && let Answer::Placed(planned) = planned
+    {
+        return as_it_is(basis, planned.placement.clone());
+    }
+    let (placement, reason) = complete(cluster, &given);
+    if let Some(violation) = audit::completed(cluster, &given, &placement).pop() {
+        return Tested {
+            withheld: Some(violation),
+            ..as_it_is(basis, given)
+        };
+    }
+    let homeless = placement.0.iter().any(Option::is_none);
+    let without_a_failure = match planned {
+        Answer::Impossible(why) if homeless && holds_without_a_failure(cluster, why) => {
+            Some(why.reason.clone())
+        }
+        _ => None,
+    };
+    Tested {
+        // A proof that a person can check comes before a search.
+        reason: match reason {
+            Some(Reason::Exhausted { .. }) | None => without_a_failure.or(reason),
+            Some(reason) => Some(reason),
+        },
+        ..as_it_is(basis, placement)
+    }
+}
+
+/// Whether no placement holds all VMs even while nothing fails. That every placement was tried
+/// says so only where nothing restarts, or nothing is to fail: else each may just not survive.
+fn holds_without_a_failure(cluster: &Cluster, why: &Refutation) -> bool {
+    let was_tried = matches!(why.reason, Reason::NoPlacement { .. });
+    let restarts = |unit: UnitIndex| cluster.kind_of(unit).restarts;
+    let may_be_a_loss = cluster.failures > 0 && cluster.unit_indices().any(restarts);
+    why.failed.is_empty() && !(was_tried && may_be_a_loss)
+}
+
+/// Places what has no host, nothing else being moved: beside those that it must share a host with, if
+/// all find room so.
+fn complete(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
+    if let Some(joined) = join_groups(cluster, given) {
+        let (placement, reason) = fill(cluster, &joined);
+        if placement.0.iter().all(Option::is_some) {
+            return (placement, reason);
+        }
+    }
+    fill(cluster, given)
+}
+
+/// Puts units without a host where the others run that they must share one with; `None`: there are none.
+fn join_groups(cluster: &Cluster, given: &Placement) -> Option<Placement> {
+    let situation = Situation::new(cluster, given);
+    let mut rooms = situation.before.obeyed;
+    let mut joined = given.clone();
+    for group in &cluster.apart {
+        let mut hosts = group.units.iter().filter_map(|unit| given.host_of(*unit));
+        let common = hosts
+            .next()
+            .filter(|first| hosts.all(|host| host == *first));
+        let Some(host) = common else { continue };
+        let units = group.units.iter();
+        for unit in units.filter(|unit| given.host_of(**unit).is_none()) {
+            let claim = &cluster.kind_of(*unit).running;
+            if rooms.accepts(claim, host) {
+                rooms.put(claim, host, 1);
+                joined.0[*unit] = Some(host);
+            }
+        }
+    }
+    (joined != *given).then_some(joined)
+}
+
+/// Places what has no host into the rooms that are left, nothing else being moved.
+fn fill(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
+    let situation = Situation::new(cluster, given);
+    let kinds = situation
+        .homeless
+        .iter()
+        .map(|unit| cluster.unit(*unit).kind);
+    let lots = into_lots(kinds.collect());
+    let weights = Weights::of(cluster);
+    let ranks = Ranks::of(cluster, &weights, Need::Running);
+    const ATTEMPTS: [(Fit, Order); 3] = [
+        (Fit::Worst, Order::WeightedLargest),
+        (Fit::Best, Order::WeightedLargest),
+        (Fit::DotProduct, Order::WeightedSum),
+    ];
+    // What simple rules leave open is searched through, if it is small.
+    const MOST_STEPS: u64 = 5_000;
+    let mut best: Option<(u32, Vec<Put>)> = None;
+    let mut refuted = None;
+    for rooms in situation.before.each() {
+        for (rule, order) in ATTEMPTS {
+            let mut sorted: Vec<Lot> = lots.clone();
+            ranks.sort(order, &mut sorted);
+            let packing = pack(&mut rooms.clone(), &weights, &sorted, Need::Running, rule);
+            let left = packing.left_over.iter().map(|lot| lot.count).sum();
+            if best.as_ref().is_none_or(|(least, _)| left < *least) {
+                best = Some((left, packing.puts));
+            }
+        }
+        refuted = refute(rooms, &lots, Need::Running);
+        let is_open = best.as_ref().is_some_and(|(left, _)| *left > 0) && refuted.is_none();
+        if is_open {
+            match search(&mut rooms.clone(), &lots, Need::Running, MOST_STEPS) {
+                Found::Arrangement(puts) => best = Some((0, puts)),
+                Found::Nothing { steps } => refuted = Some(Reason::Exhausted { steps }),
+                Found::Limit => {}
+            }
+        }
+    }
+    let (left, puts) = best.unwrap_or_default();
+    let mut waiting = by_kind(cluster, situation.homeless.iter().copied());
+    let mut placement = given.clone();
+    for put in puts {
+        for unit in take(&mut waiting, put) {
+            placement.0[unit] = Some(put.host);
+        }
+    }
+    (placement, refuted.filter(|_| left > 0))
+}
+
+impl Answers {
+    /// The tested placement, prepared for testing failures.
+    pub fn situation(&self) -> Situation<'_> {
+        let mut situation = Situation::new(&self.cluster, &self.placement);
+        situation.homeless_reason = self.homeless_reason.clone();
+        situation
+    }
+
+    /// Says what follows from the placements and the levels.
+    fn conclude(&mut self, plan: &Plan, effort: Effort) {
+        let (cluster, placement, levels) = (&self.cluster, &self.placement, &self.levels);
+        let mut migration = times_away(plan, cluster);
+        restarts::without_room(cluster, placement, levels, &mut migration);
+        self.migration = migration;
+        self.blame_for_loss = blocking_rules::of_restart(plan, cluster, placement, levels, effort);
+        self.blame_for_placement = blocking_rules::of_placement(plan, &self.planned, effort);
+        self.variants = variants::variants(plan, self, effort);
+    }
+
+    /// The largest number of hosts of which any may fail, if any number holds at all: there is
+    /// room, and the cluster keeps its votes and its data.
+    pub fn tolerated(&self) -> Option<u32> {
+        self.tolerated_in(&self.levels)
+    }
+
+    /// The largest number of failures that these levels tolerate: more may be known than at first.
+    pub fn tolerated_in(&self, levels: &[Level]) -> Option<u32> {
+        let survived = |level: &&Level| self.verdict(level) == Verdict::Survives;
+        let survived = levels.iter().take_while(survived);
+        survived.map(|level| level.failures).last()
+    }
+
+    /// The failures that another placement of the same VMs tolerates.
+    pub fn tolerated_by(&self, placement: &Placement, effort: Effort) -> Option<u32> {
+        let situation = Situation::new(&self.cluster, placement);
+        self.tolerated_in(&survival::levels(&situation, effort))
+    }
+
+    /// Whether a level's failures are survived: by the room, which the level has decided, by the
+    /// votes and by the data.
+    pub fn verdict(&self, level: &Level) -> Verdict {
+        let room = self.verdict_on_room(level);
+        self.ground.after(level.failures).and(room)
+    }
+
+    /// Whether this number of failures is survived. Levels end where not all is: what fails for
+    /// fewer failures fails for more.
+    pub fn verdict_on(&self, failures: u32) -> Verdict {
+        let mut levels = self.levels.iter();
+        match levels.rfind(|level| level.failures <= failures) {
+            Some(level) if level.failures == failures => self.verdict(level),
+            Some(level) if self.verdict(level) == Verdict::Fails => Verdict::Fails,
+            _ => Verdict::Undecided,
+        }
+    }
+
+    /// The smallest number of failures that certainly no placement survives, so that the tested one
+    /// does not either; `None`: the best one is found, or not refuted, or the tested one breaks a
+    /// rule, and may survive because it does.
+    pub fn refuted(&self) -> Option<u32> {
+        let least = match &self.planned {
+            Answer::Impossible(why) if why.is_without_failure() => 0,
+            Answer::Impossible(_) => self.cluster.failures,
+            Answer::Placed(_) | Answer::Undecided => return None,
+        };
+        (!self.cluster.runs_as_none_could_start()).then_some(least)
+    }
+
+    /// What is known about the room after a level's failures: what no placement survives, the
+    /// tested one does not either, though no loss of it was decided.
+    pub fn verdict_on_room(&self, level: &Level) -> Verdict {
+        let is_refuted = self.refuted().is_some_and(|least| level.failures >= least);
+        match level.verdict {
+            Verdict::Undecided if is_refuted => Verdict::Fails,
+            known => known,
+        }
+    }
+
+    /// What happens when these hosts fail at once, and nothing else does.
+    pub fn fail(&self, failed: &[HostIndex], effort: Effort) -> FailureOutcome {
+        self.fail_in(&self.placement, failed, effort)
+    }
+
+    /// What happens when these hosts fail at once and the VMs live as this placement says.
+    pub fn fail_in(
+        &self,
+        placement: &Placement,
+        failed: &[HostIndex],
+        effort: Effort,
+    ) -> FailureOutcome {
+        let standing = match failed {
+            [host] => self.ground.may_die(*host),
+            several => self.ground.may_fail(&[], several),
+        };
+        FailureOutcome::of(&self.cluster, placement, failed, standing, effort)
+    }
+
+    /// What happens when this fails as one: a host, or a fault domain with all that stands there.
+    pub fn lose_in(
+        &self,
+        placement: &Placement,
+        lost: &FailureUnit,
+        effort: Effort,
+    ) -> FailureOutcome {
+        if lost.name.is_none() {
+            return self.fail_in(placement, &lost.hosts, effort);
+        }
+        // Hosts in maintenance run no VMs, but vote and hold data.
+        let all = self.cluster.failing_with(lost);
+        let standing = self.ground.may_fail(&[], &all);
+        FailureOutcome {
+            domain: lost.name.clone(),
+            ..FailureOutcome::of(&self.cluster, placement, &lost.hosts, standing, effort)
+        }
+    }
+}

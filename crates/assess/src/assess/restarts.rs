@@ -1,0 +1,83 @@
+//! Does a VM restart at all when its host dies?
+//!
+//! No time is promised for one that stays down then: the loss of each host is played, as it is for everything that
+//! is said of restarts.
+
+use crate::cluster::{Cluster, HostIndex, Placement, VmIndex};
+use crate::migration::{StaysDown, VmTimes, migration_times};
+use crate::model::Plan;
+use crate::settings::Effort;
+use crate::survival::{FailureOutcome, Fate, Footing, Ground, Level, Standing, Verdict};
+
+/// How long each VM of each of the plan's groups is away: after the death of its host without
+/// end, if that may stop the cluster. Whether other hosts have room for it is another question.
+#[doc(hidden)]
+pub fn times_away(plan: &Plan, cluster: &Cluster) -> Vec<VmTimes> {
+    let mut all = migration_times(plan);
+    if let Some(why) = stops_with_a_host(cluster, &Ground::of(cluster)) {
+        for times in all.iter_mut().filter(|times| times.unplanned.is_ok()) {
+            times.unplanned = Err(why);
+        }
+    }
+    all
+}
+
+/// What the death of a single host does to the whole cluster, if it may stop that: it depends on the
+/// host where a witness or a storage runs on one.
+fn stops_with_a_host(cluster: &Cluster, ground: &Ground) -> Option<StaysDown> {
+    let stops = |host: HostIndex| ground.may_die(host).footing() == Footing::Lost;
+    match (
+        cluster.hosts_in_service().any(stops),
+        cluster.hosts_in_service().all(stops),
+    ) {
+        (false, _) => None,
+        (true, false) => Some(StaysDown::ClusterMayStop),
+        (true, true) => Some(StaysDown::ClusterStops),
+    }
+}
+
+/// Whether it is known already that every VM restarts, whichever host dies: then none has to be played.
+fn are_proved(cluster: &Cluster, levels: &[Level]) -> bool {
+    let fail_alone = cluster.failure_units.iter().all(|unit| unit.name.is_none());
+    // What survives more failures survives one.
+    let is_survived = |level: &Level| level.failures > 0 && level.verdict == Verdict::Survives;
+    fail_alone && !cluster.sheds() && levels.iter().any(is_survived)
+}
+
+/// Takes back the times of VMs that stay down, and of those that have no host even now; `times` has an entry
+/// for each VM group.
+pub(super) fn without_room(
+    cluster: &Cluster,
+    placement: &Placement,
+    levels: &[Level],
+    times: &mut [VmTimes],
+) {
+    // Of each group: all VMs, and those of them that stay down.
+    let mut groups = vec![(0_u32, 0_u32); times.len()];
+    let mut count = |vm: VmIndex, number: u32, stuck: u32| {
+        if let Some(group) = groups.get_mut(cluster.vms[vm].group) {
+            *group = (group.0 + number, group.1 + stuck);
+        }
+    };
+    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        let host = vm.unit.and_then(|unit| placement.host_of(unit));
+        count(index, 1, u32::from(host.is_none()));
+    }
+    let is_open = !are_proved(cluster, levels);
+    for host in cluster.hosts_in_service().filter(|_| is_open) {
+        let outcome =
+            FailureOutcome::of(cluster, placement, &[host], Standing::FIRM, Effort::QUICK);
+        for fate in [Fate::FindsNoRoom, Fate::StaysDown] {
+            outcome.vms(fate).for_each(|vm| count(vm, 0, 1));
+        }
+    }
+    for (times, (all, stuck)) in times.iter_mut().zip(groups) {
+        if stuck > 0 && times.unplanned.is_ok() {
+            times.unplanned = Err(if stuck == all {
+                StaysDown::NoRoom
+            } else {
+                StaysDown::SomeNoRoom
+            });
+        }
+    }
+}

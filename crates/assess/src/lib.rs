@@ -1,0 +1,9 @@
+//! The assessment of a plan and the migration time models.
+//!
+//! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
+
+pub mod assess;
+pub mod migration;
+
+use headroom_model::{base, model, settings, units};
+use headroom_solver::{audit, cluster, packing, placement, survival, validate};

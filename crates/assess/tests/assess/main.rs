@@ -1,0 +1,6 @@
+//! Integration tests of `headroom-assess`, through the public paths of the `headroom` facade.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
+
+mod assess;
+mod migration;

@@ -1,0 +1,12 @@
+//! Plan files and share links.
+//!
+//! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
+
+pub mod code;
+pub mod document;
+pub mod limits;
+pub mod link;
+mod link_codec;
+pub mod plans;
+
+use headroom_model::{base, model, settings, units};

@@ -1,0 +1,64 @@
+//! How do records, each with fields of its own, become a table? Each field that has not come up yet is
+//! another column.
+
+use super::sheet::Sheet;
+use crate::base::Interner;
+use headroom_document::limits;
+
+pub(super) const TOO_MANY_COLUMNS: &str = "too many columns";
+pub(super) const TOO_MUCH: &str = "too much";
+
+/// Rows with the columns that have come up so far.
+#[derive(Default)]
+pub(super) struct Table {
+    columns: Interner<String>,
+    body: Sheet,
+}
+
+impl Table {
+    /// Adds a row; otherwise it says of what there is too much.
+    pub(super) fn add(
+        &mut self,
+        cells: impl Iterator<Item = (String, String)>,
+    ) -> Result<(), &'static str> {
+        let mut row: Vec<Option<String>> = Vec::new();
+        for (path, text) in cells {
+            let (number, _) = self.columns.insert_full(path);
+            let place = number;
+            if place >= limits::COLUMNS {
+                return Err(TOO_MANY_COLUMNS);
+            }
+            if row.len() <= place {
+                row.resize(place + 1, None);
+            }
+            if let Some(cell) = row.get_mut(place) {
+                *cell = Some(text);
+            }
+        }
+        for cell in row {
+            self.body.push(&cell.unwrap_or_default());
+        }
+        self.body.end_row(self.body.row_count() + 1);
+        if self.body.size() > limits::SHEETS_BYTES {
+            Err(TOO_MUCH)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// How many rows there are.
+    pub(super) fn row_count(&self) -> usize {
+        self.body.row_count()
+    }
+
+    /// The rows below their titles.
+    pub(super) fn finish(mut self, name: &str) -> Sheet {
+        for title in &self.columns {
+            self.body.push(title);
+        }
+        self.body.end_row(0);
+        self.body.last_row_first();
+        self.body.name = name.to_owned();
+        self.body
+    }
+}

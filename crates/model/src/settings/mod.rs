@@ -1,0 +1,227 @@
+//! Which value is in force: the one the user pinned, or the platform's default?
+
+pub mod choices;
+pub mod costs;
+mod effort;
+pub mod fields;
+pub mod growth;
+pub mod host;
+#[doc(hidden)]
+pub mod network;
+mod operations;
+mod policy;
+pub mod pool;
+pub mod ports;
+pub mod priors;
+pub mod processors;
+pub mod ranges;
+mod readiness;
+pub mod service;
+mod storage;
+mod text;
+pub mod value;
+pub mod vm;
+pub mod workload;
+
+use std::fmt;
+
+use crate::base::explain::Input;
+use crate::model::platform::Fact;
+use crate::model::{HostGroup, Plan, PlatformId, Pool, Service, VmGroup};
+use crate::units::Memory;
+use fields::Field;
+
+/// What has settings: a plan, and each of its groups.
+pub trait HasSettings: Clone + 'static {
+    /// What stands before the names of its fields in a path.
+    const PREFIX: &'static str;
+
+    /// Its settings, in the order of a document.
+    fn fields() -> impl Iterator<Item = &'static Field<Self>>;
+
+    /// What holds where a document says nothing.
+    fn plain() -> Self;
+}
+
+impl HasSettings for Plan {
+    const PREFIX: &'static str = "";
+
+    fn fields() -> impl Iterator<Item = &'static Field<Plan>> {
+        let fields = [
+            policy::POLICY,
+            network::NETWORK,
+            storage::STORAGE,
+            operations::OPERATIONS,
+            growth::GROWTH,
+            readiness::READINESS,
+            costs::COSTS,
+        ];
+        fields.into_iter().flatten()
+    }
+
+    fn plain() -> Plan {
+        Plan::empty("", PlatformId::HyperV2022)
+    }
+}
+
+impl HasSettings for HostGroup {
+    const PREFIX: &'static str = "hosts[].";
+
+    fn fields() -> impl Iterator<Item = &'static Field<HostGroup>> {
+        host::HOST.iter()
+    }
+
+    fn plain() -> HostGroup {
+        HostGroup::new("", Memory::ZERO, 0)
+    }
+}
+
+impl HasSettings for VmGroup {
+    const PREFIX: &'static str = "vms[].";
+
+    fn fields() -> impl Iterator<Item = &'static Field<VmGroup>> {
+        vm::VM.iter()
+    }
+
+    fn plain() -> VmGroup {
+        VmGroup::new("", Memory::ZERO, 0)
+    }
+}
+
+impl HasSettings for Pool {
+    const PREFIX: &'static str = "pools[].";
+
+    fn fields() -> impl Iterator<Item = &'static Field<Pool>> {
+        pool::POOL.iter()
+    }
+
+    fn plain() -> Pool {
+        Pool::default()
+    }
+}
+
+impl HasSettings for Service {
+    const PREFIX: &'static str = "services[].";
+
+    fn fields() -> impl Iterator<Item = &'static Field<Service>> {
+        service::SERVICE.iter()
+    }
+
+    fn plain() -> Service {
+        Service::default()
+    }
+}
+
+/// What people call the field that stands at this path of a document; empty: it is none.
+pub fn label(path: &str) -> &'static str {
+    let others = [
+        ("platform", "Platform"),
+        ("hosts", "Hosts"),
+        ("vms", "VMs"),
+        ("pools", "Further pools"),
+        ("services", "Services"),
+    ];
+    fn all<Of: HasSettings>() -> impl Iterator<Item = (&'static str, &'static str)> {
+        Of::fields().map(|field| (field.path, field.label))
+    }
+    let fields = all::<Plan>()
+        .chain(all::<HostGroup>())
+        .chain(all::<VmGroup>())
+        .chain(all::<Pool>())
+        .chain(all::<Service>());
+    let mut all = others.into_iter().chain(fields);
+    all.find(|(known, _)| *known == path)
+        .map_or("", |(_, label)| label)
+}
+
+pub use costs::{COSTS, CostsInForce};
+pub use effort::Effort;
+pub use network::{NETWORK, NetworkInForce};
+pub use operations::{OPERATIONS, OperationsInForce};
+pub use policy::{POLICY, PolicyInForce};
+pub use storage::{STORAGE, StorageInForce};
+
+/// A value in force, with its origin.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Setting<T> {
+    /// The value in force.
+    pub value: T,
+    /// Why it is in force.
+    pub origin: Origin,
+}
+
+/// Why a value is in force.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// The user entered it.
+    Pinned,
+    /// Nobody entered a value: a default, with its source.
+    Default {
+        /// Document and section.
+        source: &'static str,
+        /// Whether that document was read; otherwise the figure is recalled.
+        verified: bool,
+    },
+}
+
+impl<T: Copy> Setting<T> {
+    /// The pinned value, or else the platform's fact.
+    pub fn of(pinned: Option<T>, default: Fact<T>) -> Setting<T> {
+        match pinned {
+            Some(value) => Setting {
+                value,
+                origin: Origin::Pinned,
+            },
+            None => default.into(),
+        }
+    }
+
+    /// This setting with what follows from its value.
+    pub fn map<U>(self, change: impl FnOnce(T) -> U) -> Setting<U> {
+        Setting {
+            value: change(self.value),
+            origin: self.origin,
+        }
+    }
+
+    /// Whether this is a default.
+    pub fn is_default(&self) -> bool {
+        self.origin != Origin::Pinned
+    }
+}
+
+impl<T: ToString> Setting<T> {
+    /// This setting as an input of a calculation.
+    pub fn input(self, name: &str) -> Input {
+        Input::new(name, self.value, self.origin)
+    }
+}
+
+impl<T> From<Fact<T>> for Setting<T> {
+    /// What a platform states, where nobody can enter another value.
+    fn from(fact: Fact<T>) -> Setting<T> {
+        Setting {
+            value: fact.value,
+            origin: Origin::Default {
+                source: fact.source,
+                verified: fact.verified,
+            },
+        }
+    }
+}
+
+impl fmt::Display for Origin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Origin::Pinned => f.write_str("entered in the plan"),
+            Origin::Default {
+                source,
+                verified: true,
+            } => write!(f, "default: {source}"),
+            Origin::Default {
+                source,
+                verified: false,
+            } => write!(f, "default, not verified: {source}"),
+        }
+    }
+}

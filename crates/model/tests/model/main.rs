@@ -1,0 +1,7 @@
+//! Integration tests of `headroom-model`, through the public paths of the `headroom` facade.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
+
+mod model;
+mod settings;
+mod units;

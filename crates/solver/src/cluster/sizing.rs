@@ -1,0 +1,191 @@
+//! How much room does a VM need, and how much does a host offer?
+//!
+//! room of a host = (installed − host reserve) × overcommit − share kept free − least free
+//! need of a VM   = memory (dynamic memory as the policy counts it) + overhead
+//!                  + reserved memory × (overcommit − 1): none of it is promised twice
+//!
+//! A VM with dynamic memory runs with what is assigned to it now. To restart it needs at least
+//! what it starts with, even if it gives some of that back later: VMs that restart together
+//! hold it at the same time, and nobody knows for how long.
+//!
+//! Sources: the platform's facts ([`crate::model::platform`]), each overridden by the plan.
+
+use crate::base::explain::{Explanation, Input};
+use crate::cluster::Size;
+use crate::model::{DynamicMemoryCount, HostGroup, Plan, Power, VmGroup, VmMemory, VmOverhead};
+use crate::settings::PolicyInForce;
+use crate::settings::host::host_reserve;
+use crate::units::Memory;
+
+/// An amount that nothing is ever short of; sums of it do not overflow.
+pub(crate) const UNLIMITED: i64 = i64::MAX / 4;
+
+/// How a host's memory is divided.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct HostRoom {
+    /// Installed memory.
+    pub installed: Memory,
+    /// What the host itself needs.
+    pub reserve: Memory,
+    /// What the policy or the platform keeps free.
+    pub kept_free: Memory,
+    /// What VMs may use.
+    pub usable: Memory,
+}
+
+/// The memory that a host offers to VMs.
+pub fn host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> HostRoom {
+    let reserve = host_reserve(plan, host).value;
+    let promised = host
+        .memory
+        .minus(reserve)
+        .share(policy.memory_overcommit.value);
+    let kept_free = host
+        .memory
+        .share_up(policy.memory_reserve.value)
+        .plus(plan.platform_facts().least_free.value);
+    HostRoom {
+        installed: host.memory,
+        reserve,
+        kept_free,
+        usable: promised.minus(kept_free),
+    }
+}
+
+/// What a host offers in every dimension.
+pub fn host_capacity(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> Size {
+    let room = host_room(plan, policy, host);
+    let vcpus = policy.vcpus_per_core.value.map(|ratio| {
+        (u128::from(host.cores) * u128::from(ratio.thousandths())).min(UNLIMITED as u128) as i64
+    });
+    let megahertz = host.clock.times(u64::from(host.cores)).mhz();
+    Size([
+        as_amount(room.usable.kib()),
+        vcpus.unwrap_or(UNLIMITED),
+        as_amount(megahertz),
+        policy.vms_per_host.value.map_or(UNLIMITED, i64::from),
+        host.gpu_parts.unwrap_or_default().into(),
+    ])
+}
+
+/// How many vCPUs a VM has at most that starts on a host. Where a plan names no threads, a core may have two.
+pub(crate) fn most_vcpus(plan: &Plan, host: &HostGroup) -> u32 {
+    if plan.platform_facts().vcpus_need_processors.value && host.cores > 0 {
+        host.threads.unwrap_or(host.cores.saturating_mul(2))
+    } else {
+        u32::MAX
+    }
+}
+
+/// The memory that a VM's guest runs with, without overhead.
+pub fn running_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+    match vm.memory {
+        VmMemory::Static(memory) => memory,
+        VmMemory::Dynamic {
+            startup, maximum, ..
+        } => match policy.dynamic_memory.value {
+            DynamicMemoryCount::Startup => startup,
+            DynamicMemoryCount::Maximum => maximum,
+            DynamicMemoryCount::Assigned => vm.memory.assigned(),
+        },
+    }
+}
+
+/// The memory that a VM's guest restarts with, without overhead: what it runs with, but at
+/// least what it needs to start.
+pub fn restart_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+    let running = running_memory(policy, vm);
+    match vm.memory {
+        VmMemory::Static(_) => running,
+        VmMemory::Dynamic { startup, .. } => running.max(startup),
+    }
+}
+
+/// The memory that the hypervisor needs for a VM when it restarts.
+pub fn vm_overhead(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+    overhead_of(plan, policy, restart_memory(policy, vm), vm.vcpus)
+}
+
+/// The memory that the hypervisor needs for a VM whose guest has `memory`.
+fn overhead_of(plan: &Plan, policy: &PolicyInForce, memory: Memory, vcpus: u32) -> Memory {
+    match policy.vm_overhead.value {
+        VmOverhead::Fixed(amount) => amount,
+        VmOverhead::Formula => plan.platform_facts().vm_overhead.value.of(memory, vcpus),
+    }
+}
+
+/// What a VM needs in every dimension while it runs.
+pub fn vm_demand(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Size {
+    demand_with(plan, policy, vm, running_memory(policy, vm))
+}
+
+/// What a VM needs in every dimension when it restarts: never less than while it runs.
+pub fn restart_demand(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Size {
+    demand_with(plan, policy, vm, restart_memory(policy, vm))
+}
+
+fn demand_with(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup, memory: Memory) -> Size {
+    let overhead = overhead_of(plan, policy, memory, vm.vcpus);
+    let reserved = vm.memory_reservation.min(memory);
+    let memory = memory
+        .plus(overhead)
+        .plus(never_promised_twice(policy, reserved));
+    Size([
+        as_amount(memory.kib()),
+        i64::from(vm.vcpus) * 1000,
+        as_amount(vm.cpu_reservation.mhz()),
+        1,
+        vm.gpu_parts.into(),
+    ])
+}
+
+/// What reserved memory takes besides itself of a room that is promised more than once: U of unreserved and R of
+/// reserved memory fit a host with P where U ≤ f × (P − R), which is U + f × R ≤ f × P.
+#[doc(hidden)]
+pub fn never_promised_twice(policy: &PolicyInForce, reserved: Memory) -> Memory {
+    let promised = reserved.share(policy.memory_overcommit.value);
+    promised.minus(reserved)
+}
+
+/// Whether a VM takes part in the calculation: it runs, or stopped VMs count.
+pub fn counts(policy: &PolicyInForce, vm: &VmGroup) -> bool {
+    vm.power == Power::Running || policy.count_stopped.value
+}
+
+fn as_amount(amount: u64) -> i64 {
+    amount.min(UNLIMITED as u64) as i64
+}
+
+/// How a host's room for VMs is calculated.
+pub fn explain_host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> Explanation {
+    let room = host_room(plan, policy, host);
+    let reserve = host_reserve(plan, host);
+    let least_free = plan.platform_facts().least_free;
+    Explanation {
+        title: format!("Room for VMs on {}", host.name),
+        result: room.usable.to_string(),
+        formula:
+            "(installed − host reserve) × overcommit − installed × share kept free − least free"
+                .to_owned(),
+        inputs: vec![
+            Input::new("installed", host.memory, "entered in the plan"),
+            Input::new("host reserve", reserve.value, reserve.origin),
+            Input::new(
+                "overcommit",
+                policy.memory_overcommit.value,
+                policy.memory_overcommit.origin,
+            ),
+            Input::new(
+                "share kept free",
+                policy.memory_reserve.value,
+                policy.memory_reserve.origin,
+            ),
+            Input::new(
+                "least free",
+                least_free.value,
+                format!("default: {}", least_free.source),
+            ),
+        ],
+        source: "Headroom's definition; each input names its own source".to_owned(),
+    }
+}

@@ -1,0 +1,353 @@
+//! May these hosts fail now, given those that are out already?
+//!
+//! Memory may suffice where votes do not: a cluster that loses its quorum stops, however much
+//! room is left. [`votes`] counts votes for a number of hosts; this file asks about the hosts
+//! of a cluster. Every answer about failures asks [`Quorum`]: levels, nights, outages, the year
+//! and advice.
+//!
+//! Hosts that are out already have left one after another, whether they were drained, were off
+//! all the time or had failed: votes that stay what they are are lost with them, dynamic ones
+//! were given out anew. What fails now fails at once and is the worst of its number.
+//!
+//! Assumed: between failures that follow one another the cluster has the time to give votes out
+//! anew; where single hosts fail, the witness stays up, unless it runs on one of them.
+//!
+//! Where fault domains fail, the witness stands in one of them, or elsewhere. Where the plan
+//! does not say it, only what holds for every place is certain; see [`Footing`].
+//!
+//! Sources: Microsoft, understand cluster and pool quorum (votes, dynamic quorum and witness,
+//! pools); Windows Server 2008 documentation (older modes); xen-api, `xapi_ha_vm_failover.ml`
+//! (the cap with corosync is the majority of the hosts that are not disabled); Proxmox VE
+//! administration guide, corosync external vote support (votes of a QDevice).
+
+mod remedy;
+mod units;
+mod votes;
+
+pub use remedy::Remedy;
+pub use votes::{Chance, Loss, Tally, Voting, survivors_needed};
+
+use std::cmp::Reverse;
+
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{Ballot, Cluster, FailureOrder, FailureUnit, HostIndex, Stands, Voters};
+use crate::model::{QuorumRule, Witness};
+use crate::survival::Footing;
+use units::Units;
+
+/// The votes of a cluster, ready to be asked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Quorum {
+    /// The rule and the voters.
+    pub voting: Voting,
+    /// What is off before anything fails: its votes are lost where votes stay what they are.
+    pub missing: Loss,
+    voters: Voters,
+    /// Whether the plan's failures follow one another.
+    one_after_another: bool,
+}
+
+impl Quorum {
+    /// The quorum of a cluster.
+    pub fn of(cluster: &Cluster) -> Quorum {
+        let voters = &cluster.voters;
+        let number = |wanted: Ballot| {
+            let ballots = voters.ballots.iter();
+            ballots.filter(|ballot| **ballot == wanted).count() as u32
+        };
+        let (up, missing) = (number(Ballot::Cast), number(Ballot::Missing));
+        Quorum {
+            voting: Voting {
+                hosts: up + missing,
+                rule: voters.rule,
+                witness: voters.witness,
+                witness_always_votes: voters.witness_always_votes,
+            },
+            missing: Loss {
+                hosts: missing,
+                witness: voters.place.is_gone(&[]),
+            },
+            voters: voters.clone(),
+            one_after_another: cluster.failure_order == FailureOrder::OneAfterAnother,
+        }
+    }
+
+    /// The same votes without a witness, if one is only assumed; `None`: the plan names it, or there is none.
+    pub fn without_assumed_witness(&self) -> Option<Quorum> {
+        let is_assumed = self.voters.witness_is_assumed && self.voters.has_witness();
+        is_assumed.then(|| {
+            let mut other = self.clone();
+            other.voting.witness = Witness::None;
+            other.voters.witness = Witness::None;
+            other
+        })
+    }
+
+    /// Whether the cluster goes on when these hosts fail at once while others are out.
+    pub fn may_fail(&self, out: &[HostIndex], failed: &[HostIndex]) -> Footing {
+        if !self.decides() {
+            return Footing::Kept;
+        }
+        let units = Units::of(&self.voters, out);
+        let lost = units.lost_with(failed);
+        let gone = self.gone(out);
+        let survives = |with_witness: bool| {
+            let hosts = lost.hosts;
+            let loss = Loss {
+                hosts,
+                witness: with_witness,
+            };
+            self.voting.survives(gone, loss)
+        };
+        match (
+            survives(lost.takes_witness),
+            survives(lost.may_take_witness),
+        ) {
+            (false, _) => Footing::Lost,
+            (true, true) => Footing::Kept,
+            (true, false) => self.in_doubt(),
+        }
+    }
+
+    /// Whether the cluster goes on when one host dies and nothing else does, its fault domain
+    /// least of all. Of a single host nothing is left that votes would matter for.
+    pub fn may_die(&self, host: HostIndex) -> bool {
+        let loss = Loss {
+            hosts: u32::from(self.votes(host)),
+            witness: self.voters.place.is_gone(&[host]),
+        };
+        !self.decides() || self.voting.hosts < 2 || self.voting.survives(self.missing, loss)
+    }
+
+    /// Whether the cluster goes on whichever failures of this number happen while these hosts
+    /// are out; where all that is left fails, there is nothing that could go on.
+    pub fn survives(&self, out: &[HostIndex], failures: u32) -> Footing {
+        let (certain, elsewhere) = self.most_while(out);
+        let is_enough = |most: Option<u32>| most.is_some_and(|most| most >= failures);
+        match (is_enough(certain), is_enough(elsewhere)) {
+            (true, _) => Footing::Kept,
+            (false, true) => self.in_doubt(),
+            (false, false) => Footing::Lost,
+        }
+    }
+
+    /// What [`Quorum::survives`] says, where fewer may be left than fail: the last of them is not
+    /// asked about, since with it nothing is left that votes would matter for.
+    pub fn survives_beside(&self, out: &[HostIndex], failures: u32) -> Footing {
+        self.survives(out, self.most_beside(out, failures))
+    }
+
+    /// The number of failures that is asked about while these hosts are out.
+    pub fn most_beside(&self, out: &[HostIndex], failures: u32) -> u32 {
+        let left = Units::of(&self.voters, out).number() as u32;
+        failures.min(left.saturating_sub(1))
+    }
+
+    /// The votes that are left when `failures` failures end the cluster while these hosts are out; `None`: they do
+    /// not, whichever they are.
+    pub fn short(&self, out: &[HostIndex], failures: u32) -> Option<Tally> {
+        let gone = self.gone(out);
+        let units = Units::of(&self.voters, out);
+        let fatal = |number: u32, place: Stands| {
+            let losses = match number {
+                0 => vec![(gone, Loss::of_hosts(0))],
+                _ if self.one_after_another => units.in_turn(gone, number as usize, place),
+                _ => units.at_once(gone, number as usize, place),
+            };
+            let mut losses = losses.into_iter();
+            losses.find(|(gone, now)| !self.voting.survives(*gone, *now))
+        };
+        // One after another, an earlier failure may end it.
+        let first = if self.one_after_another { 0 } else { failures };
+        let place = match self.voters.place {
+            Stands::NotTold => Stands::Elsewhere,
+            place => place,
+        };
+        let mut places = [place, self.voters.place].into_iter();
+        let (gone, now) = places
+            .find_map(|place| (first..=failures).find_map(|number| fatal(number, place)))
+            .filter(|_| self.decides())?;
+        Some(self.voting.tally(gone, now))
+    }
+
+    /// How many may fail while these hosts are out, whichever they are and in the way that the
+    /// plan asks about; `None`: without these hosts the cluster has no majority.
+    pub fn survived_while(&self, out: &[HostIndex]) -> Option<u32> {
+        self.most_while(out).0
+    }
+
+    /// Whether the cluster has a majority while these hosts are out.
+    pub fn has_majority_without(&self, out: &[HostIndex]) -> bool {
+        !self.counts_votes() || self.voting.survives(self.gone(out), Loss::of_hosts(0))
+    }
+
+    /// How many may fail in the way that the plan asks about; `None`: the cluster has no
+    /// majority before anything fails.
+    pub fn survived(&self) -> Option<u32> {
+        self.survived_while(&[])
+    }
+
+    /// How many may fail with the witness in a third place, where the plan does not say its place.
+    pub fn survived_if_elsewhere(&self) -> Option<u32> {
+        self.most_while(&[]).1
+    }
+
+    /// How many units may fail at once, whichever they are.
+    pub fn at_once(&self) -> Option<u32> {
+        self.most(&[], self.voters.place, false)
+    }
+
+    /// How many units may fail one after another, whichever they are and in whatever order.
+    pub fn one_after_another(&self) -> Option<u32> {
+        self.most(&[], self.voters.place, true)
+    }
+
+    /// What becomes of the majority after `failures` failures, where the plan asks about it.
+    pub fn after(&self, failures: u32) -> Footing {
+        if self.decides() {
+            self.survives(&[], failures)
+        } else {
+            Footing::Kept
+        }
+    }
+
+    /// Whether no loss of `failures` units keeps the majority, not even the best one.
+    pub fn is_lost_in_every_case(&self, failures: u32) -> bool {
+        let units = Units::of(&self.voters, &[]);
+        let least = units.least(failures as usize);
+        self.decides() && self.voting.chance(self.missing, least) == Chance::No
+    }
+
+    /// The votes in force before anything fails; `None`: none are counted.
+    pub fn votes_now(&self) -> Option<u32> {
+        self.voting.votes(self.missing)
+    }
+
+    /// The votes that are lost with the largest fault domain and a witness in it.
+    pub fn votes_of_largest_with_witness(&self) -> u32 {
+        let largest = match self.voting.rule {
+            QuorumRule::DiskOnly => 0,
+            _ => Units::of(&self.voters, &[]).most(1),
+        };
+        largest + self.voting.witness_votes_now(self.missing)
+    }
+
+    /// This quorum with another witness, in a third place.
+    pub fn with_witness(&self, witness: Witness) -> Quorum {
+        let mut other = self.clone();
+        other.voting.witness = witness;
+        other.missing.witness = false;
+        other.voters.witness = witness;
+        other.voters.place = Stands::Elsewhere;
+        other
+    }
+
+    /// The witness that the platform's vendor would have there.
+    pub fn advised(&self) -> Witness {
+        self.voters.advised
+    }
+
+    /// Whether a witness may fail together with hosts: these stand in several sites, or fault domains
+    /// fail, and it may stand in one of them, or it runs on a host.
+    pub fn witness_may_fail(&self) -> bool {
+        let mut units = self.voters.units.iter();
+        self.voters.sites > 1
+            || self.voters.place.unit().is_some()
+            || units.any(|unit| unit.name.is_some())
+    }
+
+    /// In how many places hosts stand, sites or what fails as one: a witness belongs beside them.
+    pub fn places(&self) -> usize {
+        let units = self.voters.units.iter();
+        let named = units.filter(|unit| unit.name.is_some()).count();
+        named.max(self.voters.sites)
+    }
+
+    /// Whether votes are counted at all.
+    pub fn counts_votes(&self) -> bool {
+        self.voting.rule != QuorumRule::NotNeeded
+    }
+
+    /// Whether the plan leaves open where the witness stands, and an answer depends on it.
+    pub fn place_matters(&self) -> bool {
+        let (certain, elsewhere) = self.most_while(&[]);
+        certain != elsewhere
+    }
+
+    /// Whether the witness is a disk, which is part of some storage beside the hosts.
+    pub fn witness_is_a_disk(&self) -> bool {
+        self.voters.witness_is_a_disk()
+    }
+
+    /// Whether votes decide about failures.
+    pub fn decides(&self) -> bool {
+        self.counts_votes()
+    }
+
+    /// A witness whose place is not told may stand in a third place. A disk does not: it stands
+    /// beside hosts that use it, as long as the plan does not say otherwise.
+    fn in_doubt(&self) -> Footing {
+        if self.witness_is_a_disk() {
+            Footing::Lost
+        } else {
+            Footing::IfElsewhere
+        }
+    }
+
+    fn votes(&self, host: HostIndex) -> bool {
+        let ballot = self.voters.ballots.get(host.position());
+        ballot == Some(&Ballot::Cast)
+    }
+
+    /// What is gone while these hosts are out.
+    fn gone(&self, out: &[HostIndex]) -> Loss {
+        let left = out.iter().filter(|host| self.votes(**host)).count() as u32;
+        Loss {
+            hosts: self.missing.hosts + left,
+            witness: self.voters.place.is_gone(out),
+        }
+    }
+
+    /// The largest number that may fail while these hosts are out: certainly, and if a witness
+    /// whose place is not told stands elsewhere.
+    fn most_while(&self, out: &[HostIndex]) -> (Option<u32>, Option<u32>) {
+        let place = self.voters.place;
+        let certain = self.most(out, place, self.one_after_another);
+        let elsewhere = match place {
+            Stands::NotTold => self.most(out, Stands::Elsewhere, self.one_after_another),
+            _ => certain,
+        };
+        (certain, elsewhere)
+    }
+
+    fn most(&self, out: &[HostIndex], place: Stands, in_turn: bool) -> Option<u32> {
+        if !self.has_majority_without(out) {
+            return None;
+        }
+        let gone = self.gone(out);
+        let units = Units::of(&self.voters, out);
+        let survives = |number: &u32| {
+            let losses = if in_turn {
+                units.in_turn(gone, *number as usize, place)
+            } else {
+                units.at_once(gone, *number as usize, place)
+            };
+            let mut losses = losses.into_iter();
+            losses.all(|(gone, now)| self.voting.survives(gone, now))
+        };
+        let numbers = 1..=units.number() as u32;
+        Some(numbers.take_while(survives).count() as u32)
+    }
+}
+
+/// How many hosts each unit has, the largest first.
+#[inline(never)]
+#[doc(hidden)]
+pub fn unit_sizes(units: &[FailureUnit]) -> Vec<u32> {
+    let mut sizes = Vec::with_capacity(units.len());
+    for unit in units {
+        sizes.push(unit.hosts.len() as u32);
+    }
+    sort_by_key(&mut sizes, |hosts| Reverse(*hosts));
+    sizes
+}

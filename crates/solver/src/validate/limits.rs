@@ -1,0 +1,348 @@
+//! Is the network usable, and does the platform support a cluster of this size?
+
+use crate::base::problem::{Place, Problem};
+use crate::base::sorting::sort_by;
+use crate::base::words::{are, counted};
+use crate::cluster::sizing::counts;
+use crate::cluster::{Cluster, HostIndex};
+use crate::model::platform::Fact;
+use crate::model::{FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, Witness, WitnessPlace};
+use crate::settings::PolicyInForce;
+use crate::settings::ports::GuestPorts;
+use crate::survival::quorum::unit_sizes;
+use crate::units::{count, shown};
+
+/// Of 365 days.
+const MINUTES_PER_YEAR: u64 = 525_600;
+
+/// A VM that uses or changes more memory than it has.
+pub(super) fn check_e1038_more_than_assigned(plan: &Plan, problems: &mut Vec<Problem>) {
+    for (index, group) in plan.vms.iter().enumerate() {
+        let assigned = group.memory.assigned();
+        for (field, entered) in [
+            ("vms[].memoryInUseMib", group.memory_in_use),
+            ("vms[].workload.workingSetMib", group.workload.working_set),
+        ] {
+            if entered.is_some_and(|entered| entered > assigned) {
+                problems.push(Problem::warning(
+                    1038,
+                    Place::Vm(index, field),
+                    "This is more than the VM's memory, which counts instead.".to_owned(),
+                    "Enter at most the memory of the VM.",
+                ));
+            }
+        }
+    }
+}
+
+/// Patches that take longer than there is time.
+pub(super) fn check_e1035_patches(plan: &Plan, problems: &mut Vec<Problem>) {
+    let operations = &plan.operations;
+    let patches = u64::from(operations.patches_per_year.unwrap_or(0));
+    let minutes = patches.saturating_mul(u64::from(operations.patch_minutes.unwrap_or(0)));
+    if minutes > MINUTES_PER_YEAR {
+        problems.push(Problem::warning(
+            1035,
+            Place::Field("operations.patchesPerYear"),
+            format!(
+                "Each host is patched for {} minutes a year, which has {}.",
+                count(minutes),
+                count(MINUTES_PER_YEAR)
+            ),
+            "Enter fewer patches, or less time for each.",
+        ));
+    }
+}
+
+pub(super) fn check_e2001_platform_limits(
+    plan: &Plan,
+    policy: &PolicyInForce,
+    problems: &mut Vec<Problem>,
+) {
+    let facts = plan.platform_facts();
+    let counted = plan.vms.iter().filter(|group| counts(policy, group));
+    let counted: u64 = counted.map(|group| u64::from(group.count)).sum();
+    let hosts = (plan.host_count(), most_hosts_in(plan, policy));
+    let limits = [
+        (2001, "hosts", "hosts", hosts),
+        (2002, "vms", "VMs", (counted, facts.vms_per_cluster)),
+    ];
+    for (code, field, noun, (found, fact)) in limits {
+        let Some(most) = fact.value.filter(|most| found > u64::from(*most)) else {
+            continue;
+        };
+        let verified = if fact.verified { "" } else { " (not verified)" };
+        let kinds = facts.other_kinds.filter(|_| code == 2001);
+        let (most, action) = match kinds {
+            Some(kinds) => (
+                format!(
+                    "{} where the hosts hold the storage, {} of them in two zones, and {} where a \
+                     SAN does",
+                    count(facts.hosts_per_cluster.value.unwrap_or_default().into()),
+                    count(kinds.two_zones.into()),
+                    count(kinds.on_san.into()),
+                ),
+                "Split the cluster; where a SAN holds the VMs, choose dynamic quorum without a \
+                 storage pool.",
+            ),
+            None => (
+                format!("{}{verified}", count(most.into())),
+                "Split the cluster, or choose a newer platform.",
+            ),
+        };
+        problems.push(Problem::warning(
+            code,
+            Place::Field(field),
+            format!(
+                "The plan has {} {noun}; {} supports {most}.",
+                count(found),
+                facts.name,
+            ),
+            action,
+        ));
+    }
+}
+
+/// How many hosts the platform supports in a cluster like that of the plan; `None`: no limit is known, or the plan
+/// exceeds it already.
+#[doc(hidden)]
+pub fn most_hosts(plan: &Plan) -> Option<u32> {
+    let most = supported_hosts(plan).value;
+    most.filter(|most| plan.host_count() <= u64::from(*most))
+}
+
+/// How many hosts the platform and the storage on them support in a cluster like that of the plan.
+#[doc(hidden)]
+pub fn supported_hosts(plan: &Plan) -> Fact<Option<u32>> {
+    most_hosts_in(plan, &PolicyInForce::of(plan))
+}
+
+/// Most hosts of the plan's kind of cluster. Where the quorum counts no storage pool, the hosts
+/// hold no storage; two fault domains that are to fail as a whole are two zones.
+fn most_hosts_in(plan: &Plan, policy: &PolicyInForce) -> Fact<Option<u32>> {
+    let of_platform = plan.platform_facts().hosts_per_cluster;
+    let of_storage = plan.storage_kinds().filter_map(most_with_storage);
+    let all = [of_platform].into_iter().chain(of_storage);
+    // Where both say nothing, that of the platform stays.
+    let fact = all
+        .min_by_key(|fact| fact.value.unwrap_or(u32::MAX))
+        .unwrap_or(of_platform);
+    let Some(kinds) = plan.platform_facts().other_kinds else {
+        return fact;
+    };
+    if policy.quorum.value != QuorumRule::DynamicWithPool {
+        return fact.with(Some(kinds.on_san));
+    }
+    let mut zones: Vec<Option<&str>> = plan
+        .hosts
+        .iter()
+        .filter(|host| host.count > 0)
+        .map(|host| host.fault_domain.as_deref())
+        .collect();
+    sort_by(&mut zones, Ord::cmp);
+    zones.dedup();
+    let zones_fail = policy.failure_unit.value == FailureUnit::FaultDomain;
+    if zones_fail && zones.len() == 2 && !zones.contains(&None) {
+        fact.with(Some(kinds.two_zones))
+    } else {
+        fact
+    }
+}
+
+/// Most hosts with such a storage on them.
+fn most_with_storage(kind: StorageKind) -> Option<Fact<Option<u32>>> {
+    match kind {
+        StorageKind::StorageSpacesDirect => Some(Fact::read(
+            Some(16),
+            "Microsoft, Storage Spaces Direct hardware requirements: 16 servers",
+        )),
+        StorageKind::VsanOriginal | StorageKind::VsanExpress => Some(Fact::read(
+            Some(64),
+            "VMware Configuration Maximums, vSAN: 64 hosts",
+        )),
+        _ => None,
+    }
+}
+
+/// More VMs than the hosts that are left after the failures to tolerate may run.
+pub(super) fn check_e2003_vms_after_failures(
+    policy: &PolicyInForce,
+    cluster: &Cluster,
+    problems: &mut Vec<Problem>,
+) {
+    let Some(most) = policy.vms_per_host.value.filter(|most| *most > 0) else {
+        return;
+    };
+    let left = hosts_left(cluster);
+    let vms = cluster.vms.len() as u64;
+    // Where no host is left there is a problem of its own.
+    if left > 0 && vms > left.saturating_mul(u64::from(most)) {
+        problems.push(Problem::warning(
+            2003,
+            Place::Field("policy.vmsPerHost"),
+            format!(
+                "After the failures to tolerate {} {} left for {}; a host may run {}.",
+                counted(left, "host", "hosts"),
+                are(left),
+                counted(vms, "VM", "VMs"),
+                count(u64::from(most)),
+            ),
+            "Add hosts, or remove VMs.",
+        ));
+    }
+}
+
+/// How many hosts the failures to tolerate leave at least.
+pub(super) fn hosts_left(cluster: &Cluster) -> u64 {
+    let left = unit_sizes(&cluster.failure_units);
+    let left = left.iter().skip(cluster.failures as usize);
+    left.map(|hosts| u64::from(*hosts)).sum()
+}
+
+/// A witness in a fault domain that no host is in.
+pub(super) fn check_e1028_witness_place(plan: &Plan, problems: &mut Vec<Problem>) {
+    let Some(WitnessPlace::FaultDomain(name)) = &plan.policy.witness_place else {
+        return;
+    };
+    if !plan.has_place(name) {
+        problems.push(Problem::warning(
+            1028,
+            Place::Field("policy.witnessPlace"),
+            format!(
+                "The witness stands in “{}”, which is neither a site, a fault domain nor a host of the plan; its place counts as not told.",
+                shown(name)
+            ),
+            "Name a site, a fault domain or a host, or write “elsewhere” for a third place.",
+        ));
+    }
+}
+
+/// A witness that the platform does not have, or a disk beside a storage pool of the hosts
+/// (Storage Spaces Direct), which is not supported. A disk that is only assumed is no choice.
+pub(super) fn check_e2004_witness(
+    plan: &Plan,
+    policy: &PolicyInForce,
+    problems: &mut Vec<Problem>,
+) {
+    let facts = plan.platform_facts();
+    let witness = policy.witness.value;
+    let is_unknown = witness != Witness::None && !facts.witnesses.contains(&witness);
+    let has_pool = policy.quorum.value == QuorumRule::DynamicWithPool;
+    let cause = match plan.policy.witness {
+        Some(Witness::Disk) if has_pool => {
+            "A disk is no witness beside a storage pool on the disks of the hosts (Storage Spaces \
+             Direct); it has no vote."
+                .to_owned()
+        }
+        _ if is_unknown => format!(
+            "{} has no witness of this kind; its vote is counted all the same.",
+            facts.name
+        ),
+        _ => return,
+    };
+    problems.push(Problem::warning(
+        2004,
+        Place::Field("policy.witness"),
+        cause,
+        if has_pool && facts.witnesses.contains(&Witness::Cloud) {
+            "Choose a file share or a cloud witness."
+        } else if has_pool {
+            "Choose a file share."
+        } else {
+            "Choose another witness, or another platform."
+        },
+    ));
+}
+
+/// One volume with a drive letter for each VM, and too few letters.
+pub(super) fn check_e2005_drive_letters(
+    plan: &Plan,
+    cluster: &Cluster,
+    problems: &mut Vec<Problem>,
+) {
+    let letters = plan.platform_facts().drive_letters.value;
+    let each_has_one = plan.storage.drive_letter_per_vm == Some(true);
+    let vms = cluster.vms.len() as u64;
+    if let Some(letters) = letters.filter(|most| each_has_one && vms > u64::from(*most)) {
+        problems.push(Problem::warning(
+            2005,
+            Place::Field("storage.driveLetterPerVm"),
+            format!(
+                "{} VMs have a drive letter each; there are {}.",
+                count(vms),
+                count(u64::from(letters))
+            ),
+            // Shared volumes came later, and what is on one volume moves together.
+            match plan.platform {
+                PlatformId::HyperV2008 => "Use mount points: such volumes need no letter.",
+                _ => "Use shared volumes or mount points, or put several VMs on a volume.",
+            },
+        ));
+    }
+}
+
+/// More than four VMs for each Gbit/s of a host's network ports, now or after the failures to tolerate.
+pub(super) fn check_e2006_network_ports(
+    plan: &Plan,
+    cluster: &Cluster,
+    problems: &mut Vec<Problem>,
+) {
+    let Some(guest_ports) = GuestPorts::of(plan) else {
+        return;
+    };
+    let serve = guest_ports.vms;
+    let mut tell = |cause: String| {
+        let action = match guest_ports.speed {
+            Some(_) => "Add network ports or hosts.",
+            None => "Add network ports or hosts, or enter the speed of the ports.",
+        };
+        problems.push(Problem::warning(
+            2006,
+            Place::Field("network.vmPorts"),
+            cause,
+            action,
+        ));
+    };
+    let ports = counted(guest_ports.ports.into(), "network port", "network ports");
+    let mut running = vec![0u64; cluster.hosts.len()];
+    for home in cluster.vms.iter().filter_map(|vm| vm.unit.and(vm.home)) {
+        running[home] += 1;
+    }
+    for (vms, host) in running.into_iter().zip(0..) {
+        if vms > serve {
+            tell(format!(
+                "{} runs {} VMs; its {ports} serve {}.",
+                cluster.host_name(HostIndex(host)),
+                count(vms),
+                guest_ports.serve(),
+            ));
+        }
+    }
+    let (left, vms) = (hosts_left(cluster), cluster.vms.len() as u64);
+    if left > 0 && vms > left.saturating_mul(serve) {
+        tell(format!(
+            "After the failures to tolerate {} {} left for {} VMs; {ports} of a host serve {}.",
+            counted(left, "host", "hosts"),
+            are(left),
+            count(vms),
+            guest_ports.serve(),
+        ));
+    }
+}
+
+pub(super) fn check_e2012_method(plan: &Plan, problems: &mut Vec<Problem>) {
+    let facts = plan.platform_facts();
+    let entered = plan.network.method;
+    if entered.is_none_or(|method| facts.can_migrate_by(method)) {
+        return;
+    }
+    problems.push(Problem::warning(
+        2012,
+        Place::Field("network.method"),
+        format!(
+            "{} has no post-copy: times are those with the memory first.",
+            facts.name
+        ),
+        "Leave the field empty, or choose a platform with QEMU.",
+    ));
+}

@@ -1,0 +1,244 @@
+//! Is the plan something that can be answered? One function for each problem.
+//!
+//! Errors prevent an answer, warnings say what was assumed. After validation without errors
+//! every number is in a range in which sums over the whole cluster fit an `i64`, and every
+//! name refers to something, or has been reported.
+
+mod costs;
+mod limits;
+mod names;
+mod numbers;
+mod ranges;
+mod risks;
+mod rules;
+mod services;
+mod sizes;
+mod storage;
+
+#[doc(hidden)]
+pub use limits::{most_hosts, supported_hosts};
+#[doc(hidden)]
+pub use storage::pool_called;
+
+use crate::base::Interner;
+use crate::base::problem::{Code, Place, Problem, Severity};
+use crate::base::sorting::sort_by_key;
+use crate::cluster::Cluster;
+use crate::model::bounds::{MOST_HOSTS, MOST_POOLS, MOST_SERVICES, MOST_VMS};
+use crate::model::{HostState, Plan};
+use crate::settings::PolicyInForce;
+use crate::units::count;
+
+/// A plan that was looked at.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Checked {
+    /// What the user should know, errors first.
+    pub problems: Vec<Problem>,
+    /// The plan in integers; `None`: some problem is an error, or no host is in service.
+    pub cluster: Option<Cluster>,
+    /// The policy's values in force.
+    pub policy: PolicyInForce,
+}
+
+/// Looks at a plan.
+///
+/// ```
+/// use headroom::model::{Plan, PlatformId};
+/// use headroom::validate::check;
+///
+/// let checked = check(&Plan::empty("Nothing yet", PlatformId::Proxmox));
+/// assert!(checked.cluster.is_none());
+/// assert!(!checked.problems.is_empty());
+/// ```
+pub fn check(plan: &Plan) -> Checked {
+    let policy = PolicyInForce::of(plan);
+    let mut problems = Vec::new();
+    check_e1003_too_many(plan, &mut problems);
+    let counts_are_sane = problems.is_empty();
+    if counts_are_sane {
+        check_e1001_no_host(plan, &mut problems);
+        check_e1002_no_vm(plan, &mut problems);
+        numbers::check_e1005_empty_group(plan, &mut problems);
+        names::check_e1006_duplicate_host(plan, &mut problems);
+        names::check_e1007_duplicate_vm(plan, &mut problems);
+        numbers::check_e1008_host_memory(plan, &mut problems);
+        numbers::check_e1009_vm_memory(plan, &mut problems);
+        numbers::check_e1010_cpus(plan, &mut problems);
+        numbers::check_e1012_dynamic_memory(plan, &mut problems);
+        ranges::check_e1011_vm_overhead(plan, &mut problems);
+        let states = names::host_states(plan);
+        names::check_e1013_unknown_host(plan, &states, &policy, &mut problems);
+        names::check_e1014_host_list_length(plan, &mut problems);
+        names::check_e1015_unknown_owner(plan, &states, &mut problems);
+        rules::check_e1016_tolerate(plan, &policy, &mut problems);
+        rules::check_e1018_affinity_spread(plan, &states, &policy, &mut problems);
+        rules::check_e1019_affinity_contradiction(plan, &mut problems);
+        rules::check_e1049_one_place(plan, &mut problems);
+        rules::check_e1050_no_place(plan, &mut problems);
+        numbers::check_e1020_reserve(plan, &policy, &mut problems);
+        numbers::check_e1048_no_reserve(plan, &mut problems);
+        ranges::check_e1021_out_of_range(plan, &mut problems);
+        numbers::check_e1024_probe(plan, &mut problems);
+        ranges::check_e1027_growth(plan, &mut problems);
+        ranges::check_e1030_never_ends(plan, &mut problems);
+        ranges::check_e1031_mtu(plan, &mut problems);
+        ranges::check_e1032_share(plan, &mut problems);
+        ranges::check_e1036_downtime(plan, &mut problems);
+        ranges::check_e1037_ratio(plan, &mut problems);
+        ranges::check_e1033_operations(plan, &mut problems);
+        ranges::check_e1034_boot(plan, &mut problems);
+        limits::check_e1035_patches(plan, &mut problems);
+        limits::check_e1038_more_than_assigned(plan, &mut problems);
+        limits::check_e2001_platform_limits(plan, &policy, &mut problems);
+        limits::check_e1028_witness_place(plan, &mut problems);
+        ranges::check_e1043_storage(plan, &mut problems);
+        storage::check_e2014_platform(plan, &mut problems);
+        storage::check_e1046_place(plan, &mut problems);
+        storage::check_e1051_pool_names(plan, &mut problems);
+        storage::check_e1052_disks(plan, &mut problems);
+        storage::check_e1054_pool_hosts(plan, &mut problems);
+        storage::check_e1060_copies(plan, &mut problems);
+        services::check_e1055_ranges(plan, &mut problems);
+        services::check_e1056_unknown_vm(plan, &mut problems);
+        services::check_e1057_too_few(plan, &mut problems);
+        costs::check_e1058_currencies(plan, &mut problems);
+        costs::check_e1059_counts(plan, &mut problems);
+        risks::check_e1061_no_reason(plan, &mut problems);
+        limits::check_e2004_witness(plan, &policy, &mut problems);
+        limits::check_e2012_method(plan, &mut problems);
+    }
+    let refused = problems
+        .iter()
+        .any(|one| one.severity == Severity::Error || one.code == NO_HOST);
+    let cluster = (!refused).then(|| Cluster::build(plan, &policy));
+    if let Some(cluster) = &cluster {
+        rules::check_e1017_larger_than_every_host(plan, &policy, cluster, &mut problems);
+        names::check_e1022_maintenance(plan, cluster, &mut problems);
+        names::check_e1041_stays_down(plan, &policy, cluster, &mut problems);
+        names::check_e1023_forbidden_home(plan, cluster, &mut problems);
+        names::check_e1042_together(cluster, &mut problems);
+        rules::check_e1025_bound_without_host(plan, cluster, &mut problems);
+        rules::check_e1026_no_fault_domain(&policy, cluster, &mut problems);
+        limits::check_e2003_vms_after_failures(&policy, cluster, &mut problems);
+        limits::check_e2005_drive_letters(plan, cluster, &mut problems);
+        limits::check_e2006_network_ports(plan, cluster, &mut problems);
+        storage::check_e1044_protection(plan, cluster, &mut problems);
+        storage::check_e1047_full(plan, cluster, &mut problems);
+        sizes::check_e2007_hosts(plan, &mut problems);
+        sizes::check_e2009_vms(plan, &mut problems);
+        sizes::check_e2013_processors(plan, &policy, &mut problems);
+        sizes::check_e2011_running_vcpus(plan, cluster, &mut problems);
+    }
+    let mut problems = condense(problems);
+    sort_by_key(&mut problems, |problem| std::cmp::Reverse(problem.severity));
+    Checked {
+        problems,
+        cluster,
+        policy,
+    }
+}
+
+/// Of many problems with one code the first few, and one that counts the rest.
+fn condense(problems: Vec<Problem>) -> Vec<Problem> {
+    const SHOWN: usize = 8;
+    let mut codes: Interner<Code> = Interner::default();
+    let mut counts: Vec<(usize, usize)> = Vec::new();
+    for problem in &problems {
+        let (number, is_new) = codes.insert_full(problem.code);
+        if is_new {
+            counts.push((0, 0));
+        }
+        counts[number].0 += 1;
+    }
+    let mut condensed = Vec::new();
+    for problem in problems {
+        let (total, shown) = &mut counts[codes.insert_full(problem.code).0];
+        let total = *total;
+        *shown += 1;
+        if *shown == SHOWN && total > SHOWN {
+            condensed.push(Problem {
+                cause: format!(
+                    "{} (and {} more like this).",
+                    problem.cause.trim_end_matches('.'),
+                    count((total - SHOWN) as u64)
+                ),
+                ..problem
+            });
+        } else if *shown <= SHOWN {
+            condensed.push(problem);
+        }
+    }
+    condensed
+}
+
+/// Without a host there is no cluster to ask about, even where it is asked how many hosts are needed.
+pub const NO_HOST: Code = Code(1001);
+
+fn check_e1001_no_host(plan: &Plan, problems: &mut Vec<Problem>) {
+    let mut in_service = plan
+        .hosts
+        .iter()
+        .filter(|group| group.state == HostState::InService);
+    if in_service.clone().any(|group| group.count > 0) {
+        return;
+    }
+    let (place, is_asked) = (Place::Field("hosts"), in_service.next().is_some());
+    problems.push(if is_asked && plan.vm_count() > 0 {
+Problem::warning(
+            1001,
+            place,
+            "No host is in service: it is answered how many of those that are described the VMs need."
+                .to_owned(),
+            "Enter how many hosts there are to ask what they survive.",
+        )
+} else {
+Problem::error(
+            1001,
+            place,
+            "No host is in service.".to_owned(),
+            "Add a host, or take one out of maintenance. To ask how many hosts the VMs need, describe \
+             one with a count of 0.",
+        )
+});
+}
+
+fn check_e1002_no_vm(plan: &Plan, problems: &mut Vec<Problem>) {
+    if plan.vm_count() == 0 {
+        problems.push(Problem::warning(
+            1002,
+            Place::Field("vms"),
+            "The plan has no VM.".to_owned(),
+            "Add VMs, or import a list of them.",
+        ));
+    }
+}
+
+fn check_e1003_too_many(plan: &Plan, problems: &mut Vec<Problem>) {
+    let sizes = [
+        ("hosts", "hosts", plan.host_count(), MOST_HOSTS),
+        ("vms", "VMs", plan.vm_count(), MOST_VMS),
+        ("hosts", "host groups", plan.hosts.len() as u64, MOST_HOSTS),
+        ("vms", "VM groups", plan.vms.len() as u64, MOST_VMS),
+        ("pools", "pools", plan.pools.len() as u64, MOST_POOLS),
+        (
+            "services",
+            "services",
+            plan.services.len() as u64,
+            MOST_SERVICES,
+        ),
+    ];
+    for (field, noun, found, most) in sizes {
+        if found > most {
+            problems.push(Problem::error(
+                1003,
+                Place::Field(field),
+                format!(
+                    "The plan has {} {noun}; Headroom calculates up to {}.",
+                    count(found),
+                    count(most)
+                ),
+                "Split the plan, or check the counts.",
+            ));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+//! Clusters with verdicts that others found: does a placement exist that survives every k
+//! failures? Yes and no are never wrong; undecided is allowed where nobody knows, and counted.
+//!
+//! The small ones below are decided by counting; `placement` of the corpus has large ones.
+
+use headroom::assess::assess;
+use headroom::audit;
+use headroom::placement::Answer;
+use headroom::settings::Effort;
+use headroom::survival::Verdict;
+use test_support::published::{Case, cases, plan};
+use test_support::replay;
+
+#[test]
+fn verdicts_are_never_wrong() {
+    let cases = cases();
+    let (mut decided, mut undecided) = (0, Vec::new());
+    for (name, case) in &cases {
+        let expected = expected_verdict(case);
+        let plan = plan(case);
+        let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
+        match &answers.planned {
+            Answer::Placed(planned) => {
+                assert_ne!(expected, "infeasible", "{name}: placed, but impossible");
+                assert_eq!(audit::placement(&answers.cluster, &planned.placement), []);
+                let level = &answers.levels[case.failures as usize];
+                assert_eq!(level.verdict, Verdict::Survives, "{name}");
+                decided += 1;
+            }
+            Answer::Impossible(why) => {
+                assert_ne!(
+                    expected, "feasible",
+                    "{name}: refuted, but possible: {why:?}"
+                );
+                let check = replay::refutation(&answers.cluster, 0, why);
+                println!("{name}: {check:?}");
+                assert!(
+                    !matches!(check, replay::Check::Wrong(_)),
+                    "{name}: {check:?}"
+                );
+                decided += 1;
+            }
+            Answer::Undecided => {
+                let is_known = ["feasible", "infeasible"].contains(&expected.as_str());
+                assert!(!is_known, "{name}: undecided, but {expected}");
+                undecided.push(name);
+            }
+        }
+    }
+    println!(
+        "{decided} of {} decided; undecided: {undecided:?}",
+        cases.len()
+    );
+    assert!(decided * 2 > cases.len(), "{decided} of {}", cases.len());
+}
+
+/// The verdict for restarts only. Where it is given for a full rearrangement, a refutation
+/// holds for restarts as well, but a placement need not exist.
+fn expected_verdict(case: &Case) -> String {
+    if let Some(verdicts) = &case.verdicts {
+        return verdicts["restart-only"].clone();
+    }
+    let verdict = case.verdict.clone().unwrap();
+    match (case.mode.as_deref(), verdict.as_str()) {
+        (Some("reshuffle"), "feasible") => "unknown".to_owned(),
+        _ => verdict,
+    }
+}

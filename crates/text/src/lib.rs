@@ -1,0 +1,11 @@
+//! Sentences, tables and charts for results.
+//!
+//! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
+
+pub mod chart;
+pub mod report;
+
+use headroom_analysis::{advice, outage, readiness, rules};
+use headroom_assess::{assess, migration};
+use headroom_model::{base, model, settings, units};
+use headroom_solver::{cluster, packing, placement, survival, validate};

@@ -1,0 +1,120 @@
+//! Two plans side by side.
+
+use headroom::model::{Plan, VmMemory};
+use headroom::report::blocks::{AdviceText, Block, Table};
+use headroom::report::compare::compare;
+use headroom::settings::Effort;
+use headroom::units::Memory;
+
+use test_support::plain::plain;
+
+/// Two hosts of 64 GiB and a VM of 40 GiB: either host may fail.
+fn small() -> Plan {
+    plain(&[64, 64], &[(40, 0)])
+}
+
+fn compared(before: &Plan, now: &Plan) -> AdviceText {
+    compare([("Before", before), ("Now", now)], Effort::QUICK)
+}
+
+fn rows(text: &AdviceText, caption: &str) -> Vec<Vec<String>> {
+    let tables = text.blocks.iter().filter_map(|block| match block {
+        Block::Table(table) => Some(table),
+        _ => None,
+    });
+    let table = tables.into_iter().find(|table| table.caption == caption);
+    let cells = |table: &Table| {
+        let rows = table.rows.iter();
+        rows.map(|row| row.cells.iter().map(|cell| cell.text.clone()).collect())
+            .collect()
+    };
+    table.map_or(Vec::new(), cells)
+}
+
+#[test]
+fn equal_plans_have_no_tables() {
+    let text = compared(&small(), &small());
+    assert_eq!(text.headline, "Both plans are the same.");
+    assert!(text.blocks.is_empty());
+}
+
+#[test]
+fn a_vm_that_is_new_costs_a_failure_and_is_named() {
+    let mut now = small();
+    let mut new = now.vms[0].clone();
+    new.name = "web".to_owned();
+    new.memory = VmMemory::Static(Memory::from_gib(30));
+    new.current_hosts = vec!["h1".to_owned()];
+    now.vms.push(new);
+    let text = compared(&small(), &now);
+    assert_eq!(text.headline, "N+1 lost in Now.");
+    assert_eq!(
+        rows(&text, "Hosts and VMs that differ"),
+        [["VM web", "new", "not there", "30 GiB, 1"]]
+    );
+    let answers = rows(&text, "The verdicts, and answers that differ");
+    let changes: Vec<_> = answers
+        .iter()
+        .map(|row| (row[0].as_str(), row[3].as_str()))
+        .filter(|(_, change)| !change.is_empty())
+        .collect();
+    assert_eq!(
+        changes,
+        [
+            ("Failures that are survived", "−1"),
+            ("VMs", "+1"),
+            ("Memory of the VMs", "+30 GiB"),
+            ("vCPUs", "+1")
+        ]
+    );
+}
+
+#[test]
+fn moves_that_mend_the_plan_and_whom_to_ask_are_told() {
+    let before = plain(&[64, 64, 64], &[(20, 0), (20, 1), (20, 2)]);
+    let mut now = before.clone();
+    now.vms[1].current_hosts = vec!["h0".to_owned()];
+    now.vms[2].current_hosts = vec!["h0".to_owned()];
+    now.vms[2].memory = VmMemory::Static(Memory::from_gib(40));
+    now.vms[2].contact = Some("Anna".to_owned());
+    let text = compared(&before, &now);
+    let answers = rows(&text, "The verdicts, and answers that differ");
+    let moves = answers.iter().find(|row| row[0] == "Moves").unwrap();
+    assert!(moves[1].starts_with("No VM has to move"), "{moves:?}");
+    assert!(moves[2].starts_with("After 1 move"), "{moves:?}");
+    assert_eq!(rows(&text, "Moves, in this order").len(), 1);
+    let about = rows(&text, "Hosts and VMs that differ");
+    let asked: Vec<_> = about
+        .iter()
+        .map(|row| (row[0].as_str(), row[4].as_str()))
+        .collect();
+    assert!(
+        asked.contains(&("VM v1", "")) && asked.contains(&("VM v2", "Anna")),
+        "{asked:?}"
+    );
+}
+
+#[test]
+fn what_was_entered_anew_is_told_row_by_row() {
+    let mut now = small();
+    now.vms[0].memory = VmMemory::Static(Memory::from_gib(48));
+    now.vms[0].current_hosts = vec!["h1".to_owned()];
+    now.hosts.remove(0);
+    now.policy.tolerate = Some(0);
+    let text = compared(&small(), &now);
+    let about: Vec<_> = rows(&text, "Hosts and VMs that differ")
+        .into_iter()
+        .map(|row| (row[0].clone(), row[2].clone(), row[3].clone()))
+        .collect();
+    let row =
+        |name: &str, before: &str, now: &str| (name.to_owned(), before.to_owned(), now.to_owned());
+    assert_eq!(
+        about,
+        [
+            row("Host h0", "64 GiB, 16", "not there"),
+            row("VM v0", "40 GiB", "48 GiB"),
+            row("VM v0", "h0", "h1"),
+        ]
+    );
+    assert_eq!(rows(&text, "Settings that differ").len(), 1);
+}

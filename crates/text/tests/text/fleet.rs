@@ -1,0 +1,92 @@
+//! Clusters side by side, and compared with an earlier export.
+
+use headroom::assess::assess;
+use headroom::format::report::fleet::row;
+use headroom::model::{HostState, Plan};
+use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom::settings::Effort;
+
+use test_support::plain::plain;
+
+fn cluster(name: &str, plan: &Plan) -> FleetCluster {
+    FleetCluster::of(name, plan, &assess(plan, Effort::THOROUGH))
+}
+
+#[test]
+fn clusters_in_danger_stand_first() {
+    let safe = plain(&[16, 16, 16], &[(2, 0), (2, 1)]);
+    let full = plain(&[16, 16], &[(10, 0), (10, 1)]);
+    let fleet = Fleet::new(vec![
+        cluster("Safe", &safe),
+        FleetCluster::unanswered("Empty", "No host is in service.".to_owned()),
+        cluster("Full", &full),
+    ]);
+    let names: Vec<String> = fleet.rows().map(|row| row[0].clone()).collect();
+    assert_eq!(names, ["Full", "Empty", "Safe"]);
+    assert_eq!(
+        fleet.text().headline,
+        "3 clusters: 1 not safe, 1 undecided or without an answer, 1 safe."
+    );
+    let full = fleet.rows().next().unwrap();
+    assert_eq!((full[1].as_str(), full[2].as_str()), ("Not safe", "0"));
+}
+
+#[test]
+fn what_has_cost_a_failure_is_named() {
+    let before = plain(&[16, 16], &[(6, 0), (6, 1)]);
+    let mut now = before.clone();
+    let mut new = now.vms[0].clone();
+    new.name = "new".to_owned();
+    now.vms.push(new);
+    let fleet = |plan: &Plan| Fleet::new(vec![cluster("Prod", plan)]);
+    assert_eq!(
+        fleet(&now).changes(&fleet(&before)),
+        ["N+1 lost in Prod: VM new, 6 GiB, is new."]
+    );
+    assert_eq!(
+        fleet(&before).changes(&fleet(&now)),
+        ["Prod survives any 1 now: 1 VM is gone."]
+    );
+    assert!(fleet(&now).changes(&fleet(&now)).is_empty());
+    let mut elsewhere = before.clone();
+    for host in &mut elsewhere.hosts {
+        host.name += "-test";
+    }
+    let other = Fleet::new(vec![cluster("Test", &elsewhere)]);
+    let changes = other.changes(&fleet(&before));
+    assert!(changes[0].starts_with("Test is new."), "{changes:?}");
+    assert_eq!(changes[1], "Prod is gone.");
+}
+
+#[test]
+fn hosts_that_are_out_of_service_or_smaller_are_the_reason() {
+    let before = plain(&[16, 16, 16], &[(6, 0), (6, 1)]);
+    let fleet = |name: &str, plan: &Plan| Fleet::new(vec![cluster(name, plan)]);
+    let mut drained = plain(&[16, 16, 16], &[(6, 0), (6, 1), (1, 1)]);
+    drained.vms[2].contact = Some("Anna".to_owned());
+    drained.hosts[2].state = HostState::Maintenance;
+    let changes = fleet("Prod", &drained).changes(&fleet("Prod", &before));
+    let part = "host h2, 16 GiB, is gone or out of service, VM v2, 1 GiB, is new (ask Anna)";
+    assert!(changes[0].contains(part), "{changes:?}");
+    let smaller = plain(&[16, 16, 4], &[(6, 0), (6, 1)]);
+    let changes = fleet("Prod", &smaller).changes(&fleet("Prod", &before));
+    assert!(
+        changes[0].contains("host h2 has 4 GiB instead of 16 GiB"),
+        "{changes:?}"
+    );
+    // A second datacenter with a cluster of the name gives it another one.
+    let changes = fleet("Bonn/Prod", &before).changes(&fleet("Prod", &before));
+    assert_eq!(changes, ["Prod is called Bonn/Prod now."]);
+}
+
+/// 14 hosts that are half full of unlike VMs: more failures are survived than are asked about, and the list of
+/// clusters says as many as the report of one.
+#[test]
+fn a_row_says_as_much_as_the_report_of_its_cluster() {
+    let vms = (0..28).map(|at| (11 + at as u64 % 8, at % 14));
+    let mut plan = plain(&[64; 14], &vms.collect::<Vec<_>>());
+    plan.policy.tolerate = Some(2);
+    let row = row("Prod", &plan);
+    assert_eq!(row.survives, cluster("Prod", &plan).survives);
+    assert!(row.survives > Some(2), "{:?}", row.survives);
+}

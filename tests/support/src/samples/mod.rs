@@ -1,0 +1,4 @@
+//! Model-written sample inventories in every supported format.
+
+pub mod inventories;
+pub mod platforms;

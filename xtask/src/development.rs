@@ -1,0 +1,66 @@
+//! The development build of the web app.
+//!
+//! It compiles the core once, incrementally and without link-time optimization. Unlike the release
+//! build it has no prerendered first view, no modules that load in parts and no offline cache.
+
+use std::path::Path;
+use std::time::SystemTime;
+
+use crate::bindings::{self, Part, WASM};
+use crate::failure::{Failure, Outcome};
+use crate::site::Files;
+use crate::{page, process};
+
+/// Scripts that replace those of the release build.
+const SCRIPTS: [(&str, &str); 2] = [
+    ("parts.js", "export function joinTo() {}\n"),
+    // It replaces the service worker of a release build at the same address, and caches nothing.
+    (
+        "service-worker.js",
+        "addEventListener('install', () => skipWaiting());\n",
+    ),
+];
+
+/// Builds the site.
+pub fn build() -> Outcome<Files> {
+    bindings::require_toolchain()?;
+    let mut cargo = process::cargo();
+    cargo.args(["build", "--package", "headroom-www", "--bins"]);
+    process::run(cargo.args(["--features", "unsplit", "--target", WASM]))?;
+
+    let mut sources = page::static_files(&crate::root().join("www"))?;
+    sources.extend(SCRIPTS.map(|(name, text)| (name.to_owned(), text.into())));
+    let modules = std::thread::scope(|scope| {
+        let threads = page::MODULES.map(|module| scope.spawn(move || bound(module)));
+        threads.map(|thread| thread.join())
+    });
+    for files in modules {
+        sources.extend(files.map_err(|_| Failure::new("wasm-bindgen crashed."))??);
+    }
+    page::assemble(sources)
+}
+
+/// A compiled module and its JavaScript. They are generated again only if the module has changed.
+fn bound(module: bindings::Module) -> Outcome<Files> {
+    let (Part::Program(program) | Part::ProgramInParts(program)) = module.part else {
+        return Err(Failure::new(format!("{} is not a program.", module.name)));
+    };
+    let target = bindings::target_folder();
+    let compiled = target.join(WASM).join(format!("debug/{program}.wasm"));
+    let name = module.name;
+    let folder = target.join("bindings/development").join(name);
+    let outputs = [format!("{name}.js"), format!("{name}_bg.wasm")];
+    let is_current = |output: &String| modified(&folder.join(output)) > modified(&compiled);
+    if !outputs.iter().all(is_current) {
+        bindings::bind(&compiled, Files::new(), &folder, name)?;
+    }
+    let read = |output: String| {
+        let path = folder.join(&output);
+        Ok((output, std::fs::read(&path).map_err(Failure::at(&path))?))
+    };
+    outputs.into_iter().map(read).collect()
+}
+
+fn modified(path: &Path) -> Option<SystemTime> {
+    path.metadata().and_then(|file| file.modified()).ok()
+}
