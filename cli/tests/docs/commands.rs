@@ -1,0 +1,94 @@
+//! Runs the commands shown in the README and the getting-started guide, and compares their output.
+//!
+//! In a `console` block, a line that starts with `$ ` is a shell command. The lines below it are
+//! its standard output and standard error. The commands of a page run in order, in one scratch
+//! directory that links to `examples/`. `HEADROOM_BLESS=1` rewrites the output shown.
+
+#![cfg(unix)] // The commands need a POSIX shell.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs};
+
+use crate::markdown::{self, Kind};
+use crate::{read, repository};
+
+#[test]
+fn the_readme_shows_real_output() {
+    check("README.md");
+}
+
+#[test]
+fn the_getting_started_guide_shows_real_output() {
+    check("docs/getting-started.md");
+}
+
+fn check(path: &str) {
+    let shown = read(path);
+    let actual = with_actual_output(&shown, &scratch_directory(path));
+    if shown == actual {
+        return;
+    }
+    if env::var_os("HEADROOM_BLESS").is_some() {
+        fs::write(repository().join(path), actual).unwrap();
+        return;
+    }
+    let pairs = shown.lines().zip(actual.lines());
+    let equal = pairs.take_while(|(shown, actual)| shown == actual).count();
+    panic!(
+        "{path}:{}: the output differs; HEADROOM_BLESS=1 rewrites it\n shown: {}\nactual: {}",
+        equal + 1,
+        shown.lines().nth(equal).unwrap_or_default(),
+        actual.lines().nth(equal).unwrap_or_default(),
+    );
+}
+
+/// The page with the output of each command replaced by what the command prints now.
+fn with_actual_output(page: &str, directory: &Path) -> String {
+    let (mut rewritten, mut has_command) = (String::new(), false);
+    for (kind, line) in markdown::lines(page) {
+        let command = line.strip_prefix("$ ");
+        let calls_cli = command.unwrap_or(line).trim().starts_with("headroom ");
+        match (kind, command) {
+            (Kind::Code("console"), Some(command)) => {
+                has_command |= calls_cli;
+                rewritten += &format!("{line}\n{}", run(command, directory));
+            }
+            (Kind::Code(_), _) if calls_cli => {
+                panic!("`{line}` is not tested: put it in a console block, after `$ `")
+            }
+            (Kind::Code("console"), None) => {}
+            _ => rewritten += &format!("{line}\n"),
+        }
+    }
+    assert!(has_command, "the page has no `$ headroom` command");
+    rewritten
+}
+
+/// The output of a shell command, without trailing spaces. The command must succeed, so a page
+/// that demonstrates a failure ends it with `; echo $?`.
+fn run(command: &str, directory: &Path) -> String {
+    let programs = Path::new(env!("CARGO_BIN_EXE_headroom")).parent().unwrap();
+    let path = format!("{}:{}", programs.display(), env::var("PATH").unwrap());
+    let ended = Command::new("sh")
+        .args(["-c", &format!("exec 2>&1\n{command}")])
+        .env("PATH", path)
+        .current_dir(directory)
+        .output()
+        .unwrap();
+    let output = String::from_utf8(ended.stdout).unwrap();
+    assert!(ended.status.success(), "`{command}` failed:\n{output}");
+    let lines = output.lines().map(|line| line.trim_end().to_owned() + "\n");
+    lines.collect()
+}
+
+fn scratch_directory(page: &str) -> PathBuf {
+    let name = format!("manual-{}", page.replace('/', "-"));
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    if directory.exists() {
+        fs::remove_dir_all(&directory).unwrap();
+    }
+    fs::create_dir_all(&directory).unwrap();
+    std::os::unix::fs::symlink(repository().join("examples"), directory.join("examples")).unwrap();
+    directory
+}
