@@ -83,14 +83,30 @@
 //! - **Downtime**: while the VM does not answer. **Dirty rate**: how fast it
 //!   changes its memory. **Working set**: the memory that it changes again and again.
 
+mod compat;
 pub mod format;
 #[cfg(feature = "js")]
 pub mod js;
 
-pub use headroom_analysis::{advice, outage, proof, readiness, rules};
-pub use headroom_assess::{assess, migration};
+pub use headroom_analysis::{proof, readiness, rules};
+pub use headroom_assess::assess;
 pub use headroom_model::{base, model, settings, units};
 #[doc(hidden)]
-pub use headroom_solver::{audit, packing};
-pub use headroom_solver::{cluster, placement, survival, validate};
-pub use headroom_text::{chart, report};
+pub use headroom_solver::packing;
+pub use headroom_solver::{cluster, survival};
+
+// Internals and modules of earlier releases.
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use compat::{audit, blame, capacity, demand, entry, explain, problem, quorum, ranges};
+
+// `compat` adds former names to these modules. Rustdoc gets the originals, with their documentation.
+#[cfg(not(doc))]
+pub use compat::{advice, chart, migration, outage, placement, report, validate};
+#[cfg(doc)]
+pub use {
+    headroom_analysis::{advice, outage},
+    headroom_assess::migration,
+    headroom_solver::{placement, validate},
+    headroom_text::{chart, report},
+};

@@ -3,6 +3,11 @@
 //! The readers are in `headroom-import`, which does not depend on the solver. This module adds the
 //! one part of a preview that does: the comparison with vCenter's HA slots.
 
+#[path = "../compat/format/import.rs"]
+mod compat;
+
+#[doc(hidden)]
+pub use self::compat::*;
 pub use headroom_import::*;
 
 use crate::assess::assess;

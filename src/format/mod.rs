@@ -24,4 +24,7 @@ pub mod module;
 pub mod report;
 pub mod settings;
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::compat::format::{markup, wire};
 pub use headroom_document::{code, document, limits, link, plans};

@@ -63,7 +63,17 @@ const MOST_TABLES: usize = 50;
 
 /// What would come of an import with these choices.
 pub fn preview(sources: &Sources, options: &Options, current: Option<&Plan>) -> Draft {
-    let inventory = Inventory::of(sources, options, &mut Progress::new(&mut |_| {}));
+    preview_with_progress(sources, options, current, &mut Progress::new(&mut |_| {}))
+}
+
+/// Like [`preview`], but reports progress.
+pub fn preview_with_progress(
+    sources: &Sources,
+    options: &Options,
+    current: Option<&Plan>,
+    progress: &mut Progress<'_>,
+) -> Draft {
+    let inventory = Inventory::of(sources, options, progress);
     preview_of(&inventory, options, current)
 }
 

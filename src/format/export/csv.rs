@@ -5,6 +5,7 @@
 //! carriage return as a formula, and names in a plan may come from strangers: such cells get a
 //! leading `'`. So do their full-width forms, which some spreadsheets take for the same.
 
+use crate::report::operations;
 use crate::report::placement::PlacementRow;
 use crate::report::restarts::RestartRow;
 
@@ -26,6 +27,22 @@ pub fn restarts_csv(rows: &[RestartRow]) -> String {
         rows.iter()
             .map(|row| [&*row.lost, &row.vm, &row.ran_on, &row.runs_on, row.what]),
     )
+}
+
+/// The steps of a maintenance schedule. The last column repeats `Downtime` under its former name.
+pub(super) fn schedule_csv(rows: impl Iterator<Item = [String; 9]>) -> String {
+    fn with_away<T>(
+        [wave, vm, from, to, how, starts, ends, downtime, sent]: [T; 9],
+        away: T,
+    ) -> [T; 10] {
+        [wave, vm, from, to, how, starts, ends, downtime, sent, away]
+    }
+    let rows = rows.map(|row| {
+        let [.., downtime, _] = &row;
+        let away = downtime.clone();
+        with_away(row, away)
+    });
+    csv(with_away(operations::COLUMNS, "Away"), rows)
 }
 
 /// A table as CSV: byte order mark, header row, rows. Whoever has rows of texts (a schedule, an

@@ -29,9 +29,10 @@ mod csv;
 mod fleet;
 mod markdown;
 mod steps;
-mod svg;
-mod writer;
+pub(crate) mod svg;
+pub(crate) mod writer;
 
+use csv::schedule_csv;
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};
 pub use markdown::markdown;
@@ -244,8 +245,7 @@ fn placed(answers: &Answers) -> Option<Vec<PlacementRow>> {
 /// Every move of the night in which all hosts are patched.
 fn schedule(plan: &Plan, answers: &Answers, effort: Effort) -> String {
     let night = patch_night(plan, &answers.cluster, &answers.placement, effort);
-    csv(
-        operations::COLUMNS,
+    schedule_csv(
         operations::stops(&answers.cluster, &night)
             .chain(operations::rows(&answers.cluster, &night.schedule)),
     )

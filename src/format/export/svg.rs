@@ -43,7 +43,7 @@ impl Across {
 }
 
 /// The file of a chart; `of` is what it is about.
-pub(super) fn svg(drawing: &Drawing, of: &str) -> String {
+pub(crate) fn svg(drawing: &Drawing, of: &str) -> String {
     let across = Across::of(drawing);
     let title = format!("{} – {of}", drawing.title);
     // The title has larger letters.

@@ -2,13 +2,13 @@
 
 /// Collects elements.
 #[derive(Default)]
-pub(super) struct Writer {
+pub(crate) struct Writer {
     out: String,
 }
 
 impl Writer {
     /// Begins an element; attributes without a value are left out.
-    pub(super) fn open(&mut self, tag: &'static str, attributes: &[(&str, &str)]) {
+    pub(crate) fn open(&mut self, tag: &'static str, attributes: &[(&str, &str)]) {
         self.out.push('<');
         self.out += tag;
         for (name, value) in attributes.iter().filter(|(_, value)| !value.is_empty()) {
@@ -22,21 +22,21 @@ impl Writer {
     }
 
     /// Ends an element.
-    pub(super) fn close(&mut self, tag: &'static str) {
+    pub(crate) fn close(&mut self, tag: &'static str) {
         self.out += "</";
         self.out += tag;
         self.out.push('>');
     }
 
     /// An element with nothing but text in it.
-    pub(super) fn element(&mut self, tag: &'static str, attributes: &[(&str, &str)], text: &str) {
+    pub(crate) fn element(&mut self, tag: &'static str, attributes: &[(&str, &str)], text: &str) {
         self.open(tag, attributes);
         self.text(text);
         self.close(tag);
     }
 
     /// A text that is shown as it is.
-    pub(super) fn text(&mut self, text: &str) {
+    pub(crate) fn text(&mut self, text: &str) {
         for letter in text.chars() {
             match letter {
                 '<' => self.out += "&lt;",
@@ -48,7 +48,12 @@ impl Writer {
         }
     }
 
-    pub(super) fn finish(self) -> String {
+    /// Appends the output of another writer, which is already escaped.
+    pub(crate) fn markup(&mut self, markup: &str) {
+        self.out += markup;
+    }
+
+    pub(crate) fn finish(self) -> String {
         self.out
     }
 }

@@ -104,6 +104,7 @@ pub struct Level {
     /// How many hosts fail at once: k.
     pub failures: u32,
     /// `survives`, `fails` or `undecided`: by room, by votes and by data.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
     /// The same by room alone.
     pub room: &'static str,
@@ -174,6 +175,7 @@ pub struct DomainRestartPlan {
 #[serde(rename_all = "camelCase")]
 pub struct AfterLoss {
     /// `survives`, `fails` or `undecided`: by room, by votes and by data.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
     /// Whether the cluster keeps its votes: `kept`, `if-witness-elsewhere` or `lost`; lost, it
     /// stops, and nothing restarts.

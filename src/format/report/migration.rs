@@ -3,8 +3,10 @@
 use serde::Serialize;
 
 use super::bands::Bands;
+use super::drain::{Drain, estimate_each};
 use super::number::Number;
 use super::outcome::Live;
+use crate::assess::Answers;
 use crate::migration::precopy::{Remedy, remedy};
 use crate::migration::{self, Environment, Outage, VmInputs, VmTimes};
 use crate::model::Plan;
@@ -16,6 +18,8 @@ use crate::model::Plan;
 pub struct Migration {
     /// Each VM group of the plan.
     pub vms: Vec<VmMigration>,
+    /// The estimated time to empty each host in service.
+    pub hosts: Vec<HostDrain>,
 }
 
 /// How long each VM of a group is away, whichever way it moves.
@@ -71,8 +75,64 @@ pub struct Unplanned {
     pub boot_seconds: Number,
 }
 
+/// The estimated time to empty a host. It ignores whether the other hosts have capacity.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct HostDrain {
+    /// The host.
+    pub host: String,
+    /// By live migration; `None` if the platform has none.
+    pub live: Option<Evacuation>,
+    /// By saving and restoring.
+    pub quick: Evacuation,
+}
+
+/// The estimate for one migration method. Only running VMs count.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Evacuation {
+    /// Until the last VM that moves runs elsewhere.
+    pub seconds: Number,
+    /// The number of VMs that move.
+    pub moved: Number,
+    /// The number of VMs that cannot use this method, or do not converge while sharing the links.
+    pub stay: Number,
+    /// The longest downtime of a VM that moves.
+    pub longest_downtime_seconds: Number,
+    /// Memory sent, or written to state files.
+    pub sent_mib: Number,
+}
+
+impl Evacuation {
+    fn new(drain: Drain) -> Evacuation {
+        Evacuation {
+            seconds: Number::seconds(drain.time),
+            moved: Number::count(drain.moved),
+            stay: Number::count(drain.stay),
+            longest_downtime_seconds: Number::seconds(drain.longest_downtime),
+            sent_mib: Number::mib(drain.sent),
+        }
+    }
+}
+
 impl Migration {
-    /// The section of these answers.
+    /// Builds the complete section.
+    pub fn from_answers(plan: &Plan, answers: &Answers) -> Migration {
+        let hosts = estimate_each(plan, answers).into_iter();
+        let hosts = hosts.map(|(host, drains)| HostDrain {
+            host,
+            live: drains.live.map(Evacuation::new),
+            quick: Evacuation::new(drains.quick),
+        });
+        Migration {
+            hosts: hosts.collect(),
+            ..Migration::of(plan, &answers.migration)
+        }
+    }
+
+    /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].
     pub fn of(plan: &Plan, times: &[VmTimes]) -> Migration {
         let environment = Environment::of(plan);
         Migration {
@@ -96,6 +156,7 @@ impl Migration {
                     bands: Bands::of(&environment, group),
                 })
                 .collect(),
+            hosts: Vec::new(),
         }
     }
 }

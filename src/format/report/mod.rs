@@ -24,6 +24,7 @@ mod amount;
 pub mod bands;
 mod capacity;
 pub mod clusters;
+pub(crate) mod drain;
 pub mod fleet;
 mod hosts;
 pub mod migration;
@@ -183,7 +184,7 @@ fn sections(
     };
     Sections {
         failover_capacity: FailoverCapacity::of(answers, options, effort),
-        migration: Migration::of(plan, &answers.migration),
+        migration: Migration::from_answers(plan, answers),
         placement: Placement::of(
             plan,
             &assessment.policy,

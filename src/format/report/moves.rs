@@ -29,6 +29,8 @@ pub struct Moves {
     pub total_seconds: Number,
     /// The longest time that a VM does not answer.
     pub longest_downtime_seconds: Number,
+    /// The former name of `longestDowntimeSeconds`, with the same value.
+    pub longest_blackout_seconds: Number,
     /// The loss that no placement survives.
     pub refutation: Option<Impossible>,
 }
@@ -50,6 +52,8 @@ pub struct Step {
     pub seconds: Option<Number>,
     /// How long a VM does not answer.
     pub downtime_seconds: Option<Number>,
+    /// The former name of `downtimeSeconds`, with the same value.
+    pub blackout_seconds: Option<Number>,
 }
 
 /// Why fewer moves are not enough.
@@ -80,6 +84,7 @@ impl Moves {
             proof: None,
             total_seconds: Number::count(0),
             longest_downtime_seconds: Number::count(0),
+            longest_blackout_seconds: Number::count(0),
             refutation: None,
         };
         match advice {
@@ -116,6 +121,7 @@ impl Moves {
             proof: MovesProof::of(cluster, found.proof),
             total_seconds: Number::seconds(found.total),
             longest_downtime_seconds: Number::seconds(found.longest_downtime),
+            longest_blackout_seconds: Number::seconds(found.longest_downtime),
             refutation: found
                 .refuted
                 .as_ref()
@@ -140,6 +146,7 @@ impl Step {
             },
             seconds: one.time.total.map(Number::seconds),
             downtime_seconds: one.time.downtime.map(Number::seconds),
+            blackout_seconds: one.time.downtime.map(Number::seconds),
         }
     }
 }

@@ -81,6 +81,7 @@ pub struct DomainLoss {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Restarts {
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
     pub priorities: Vec<PriorityTimes>,
     pub restarts: Vec<RestartTime>,
@@ -97,6 +98,7 @@ pub struct Restarts {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct PriorityTimes {
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["high", "medium", "low", "no-auto-start"])))]
     pub priority: &'static str,
     pub vms: u32,
     pub first_seconds: Number,
@@ -114,6 +116,7 @@ pub struct PriorityTimes {
 pub struct RestartTime {
     pub vm: String,
     pub host: String,
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["high", "medium", "low", "no-auto-start"])))]
     pub priority: &'static str,
     pub begins_seconds: Number,
     pub answers_seconds: Number,

@@ -36,7 +36,7 @@ pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
         problems: problems(&assessment.problems, Some(&plan)),
         answer: assessment
             .answers
-            .map(|answers| Migration::of(&plan, &answers.migration)),
+            .map(|answers| Migration::from_answers(&plan, &answers)),
     }
 }
 

@@ -10,6 +10,8 @@
 //! - A text that cannot be read changes nothing, and is answered with a sentence (`E3601`);
 //!   what validation says about a value stands beside its input.
 
+#[path = "../../compat/format/settings.rs"]
+mod compat;
 mod field;
 mod scope;
 
@@ -27,6 +29,9 @@ use crate::validate::check;
 
 use field::input;
 use scope::Scope;
+
+#[doc(hidden)]
+pub use self::compat::*;
 
 /// The name of the input that says which VMs the inputs of a form are about.
 pub const ABOUT: &str = "about";

@@ -46,6 +46,17 @@ impl SmallestHost {
     }
 }
 
+/// Runs the search on its own, without adding a fault domain.
+#[doc(hidden)]
+pub fn smallest_host_like(
+    plan: &Plan,
+    failures: u32,
+    like: &HostGroup,
+    effort: Effort,
+) -> Option<SmallestHost> {
+    smallest_host(plan, failures, like, &Domains::with_new(plan, 0), effort)
+}
+
 /// The least memory of one further host like this one that lets any loss of `failures` hosts be
 /// survived; nothing if no host can be added.
 pub(super) fn smallest_host(

@@ -4,6 +4,8 @@
 //! script, because the steps after it rely on it. Names are arguments and nothing else
 //! ([`quote`]): a step whose names cannot be passed safely becomes a remark.
 
+#[path = "../../../compat/format/commands.rs"]
+mod compat;
 mod dialect;
 mod quote;
 
@@ -11,6 +13,9 @@ use dialect::Dialect;
 use quote::remark;
 
 use crate::model::PlatformId;
+
+#[doc(hidden)]
+pub use self::compat::*;
 
 /// How a VM moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

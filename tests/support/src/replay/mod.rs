@@ -3,7 +3,5 @@
 //! Shares no code with what it checks. Other tests ask it about all that they have calculated.
 
 pub mod night;
-mod refutation;
-pub mod schedule;
 
-pub use refutation::{Check, refutation};
+pub use headroom::audit::{Check, refutation, schedule};

@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
-use headroom::base::sorting::{sort_by, sort_by_key};
-use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
-use headroom::migration::schedule::{Schedule, Step, Way};
-use headroom::units::ByteRate;
+use crate::base::sorting::{sort_by, sort_by_key};
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
+use crate::migration::schedule::{Schedule, Step, Way};
+use crate::units::ByteRate;
 
 /// What a schedule is checked against.
 #[derive(Debug, Clone, Copy)]

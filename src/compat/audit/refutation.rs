@@ -6,12 +6,12 @@
 
 use std::ops::Deref;
 
-use headroom::base::sorting::{sort_by, sort_by_key};
-use headroom::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size};
-use headroom::packing::bounds::Reason;
-use headroom::packing::prices::{Ground, PriceProof, PricedClass, Row};
-use headroom::placement::Refutation;
-use headroom::proof::Question;
+use crate::base::sorting::{sort_by, sort_by_key};
+use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size};
+use crate::packing::bounds::Reason;
+use crate::packing::prices::{Ground, PriceProof, PricedClass, Row};
+use crate::placement::Refutation;
+use crate::proof::Question;
 
 /// What became of a check.
 #[derive(Debug, Clone, PartialEq, Eq)]

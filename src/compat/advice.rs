@@ -1,0 +1,53 @@
+//! Purchase, move and growth advice, with its former names.
+
+pub use headroom_analysis::advice::*;
+
+#[doc(hidden)]
+pub use self::smallest::smallest_host;
+
+/// Modified copies of a plan.
+pub mod change {
+    pub use headroom_analysis::advice::change::*;
+
+    use crate::model::{HostGroup, Plan};
+    use crate::units::Memory;
+
+    /// Adds one host that is like a group's hosts but has this much memory.
+    #[doc(hidden)]
+    #[deprecated = "use `headroom::advice::change::with_hosts`"]
+    pub fn with_host_of(plan: &Plan, like: &HostGroup, memory: Memory) -> Plan {
+        let host = HostGroup {
+            memory,
+            ..like.clone()
+        };
+        with_hosts(plan, &host, 1)
+    }
+}
+
+/// The fewest moves that make a cluster safe.
+pub mod moves {
+    pub use headroom_analysis::advice::moves::*;
+
+    #[doc(hidden)]
+    pub use headroom_analysis::advice::moves::MoveMethod as Way;
+}
+
+/// The smallest additional host that makes a cluster safe.
+pub mod smallest {
+    pub use headroom_analysis::advice::smallest::*;
+
+    use crate::model::{HostGroup, Plan};
+    use crate::settings::Effort;
+
+    /// Finds the least memory that one more host needs; `None` if no host can be added.
+    #[doc(hidden)]
+    #[deprecated = "use the field `smallest` of `headroom::advice::Purchases`"]
+    pub fn smallest_host(
+        plan: &Plan,
+        failures: u32,
+        like: &HostGroup,
+        effort: Effort,
+    ) -> Option<SmallestHost> {
+        smallest_host_like(plan, failures, like, effort)
+    }
+}

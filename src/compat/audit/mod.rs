@@ -1,0 +1,13 @@
+//! The placement checker, with the checkers for infeasibility proofs and migration schedules.
+//!
+//! The product does not call these two. They have no replacement, and the tests use them, so they are
+//! not deprecated.
+
+pub use headroom_solver::audit::*;
+
+mod refutation;
+#[doc(hidden)]
+pub mod schedule;
+
+#[doc(hidden)]
+pub use self::refutation::{Check, refutation};

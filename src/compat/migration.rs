@@ -1,0 +1,251 @@
+//! Migration times, with their former names.
+
+pub use headroom_assess::migration::*;
+
+#[doc(hidden)]
+pub use self::quick::NoThroughput;
+#[doc(hidden)]
+pub use crate::settings::{NetworkInForce, StorageInForce};
+
+use crate::format::report::drain::{Drains, estimate};
+use crate::model::Plan;
+
+#[doc(hidden)]
+pub use self::drain::Drain;
+
+/// The estimated times to empty a host.
+#[doc(hidden)]
+#[deprecated = "use `headroom::migration::schedule::drain_host`"]
+pub type HostDrain = Drains;
+
+/// Estimates the times to empty a host that runs these `(group index, count)` VMs.
+#[doc(hidden)]
+#[deprecated = "use `headroom::migration::schedule::drain_host`"]
+pub fn drain_times(plan: &Plan, on_host: &[(usize, u64)]) -> HostDrain {
+    estimate(plan, &Environment::of(plan), on_host)
+}
+
+/// Closed-form estimates of the time to empty a host.
+#[doc(hidden)]
+#[deprecated = "use `headroom::migration::schedule::drain_host`"]
+pub mod drain {
+    use crate::format::report::drain;
+    use crate::migration::Quick;
+    use crate::migration::precopy::Migration;
+    use crate::units::ByteRate;
+
+    pub type Drain = drain::Drain;
+
+    pub fn live(
+        vms: &[(Migration, u64)],
+        together: impl Fn(u64) -> ByteRate,
+        concurrent: u32,
+    ) -> Drain {
+        drain::live(vms, together, concurrent)
+    }
+
+    pub fn quick(vms: &[(Option<Quick>, u64)], concurrent: u32) -> Drain {
+        drain::quick(vms, concurrent)
+    }
+}
+
+/// Ranges of migration times.
+pub mod band {
+    pub use headroom_assess::migration::band::*;
+
+    use crate::migration::{Environment, range};
+    use crate::model::{Plan, VmGroup};
+
+    /// The ranges for live migration, quick migration and a host failure.
+    #[doc(hidden)]
+    #[deprecated = "use `headroom::migration::band::Bands`"]
+    pub fn of(plan: &Plan, group: &VmGroup) -> (Option<Band>, Option<Range>, Range) {
+        let environment = Environment::of(plan);
+        (
+            live(&environment, group),
+            quick(&environment, group),
+            range(plan, group),
+        )
+    }
+}
+
+/// The throughput available to migrations.
+pub mod goodput {
+    pub use headroom_assess::migration::goodput::*;
+
+    use crate::settings::NetworkInForce;
+    use crate::units::{BitRate, ByteRate};
+
+    /// The goodput of one migration if the links had this speed.
+    #[doc(hidden)]
+    #[deprecated = "use `headroom::migration::Environment::with_links`"]
+    pub fn through(network: &NetworkInForce, link_speed: BitRate) -> ByteRate {
+        let mut network = *network;
+        network.link_speed.value = link_speed;
+        alone(&network)
+    }
+
+    /// The slowest link, in whole Mbit/s, that reaches a goodput; `None` if no speed does.
+    #[doc(hidden)]
+    #[deprecated = "use `headroom::migration::Environment::link_speed_for`"]
+    pub fn link_speed_for(network: &NetworkInForce, goodput: ByteRate) -> Option<BitRate> {
+        let reaches = |megabits| through(network, BitRate::from_megabits(megabits)) >= goodput;
+        let (mut low, mut high) = (0, u64::MAX / 1_000_000);
+        while low < high {
+            let middle = low.midpoint(high);
+            if reaches(middle) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        reaches(low).then(|| BitRate::from_megabits(low))
+    }
+}
+
+/// Changes that make a live migration converge.
+pub mod help {
+    pub use headroom_assess::migration::help::*;
+
+    #[doc(hidden)]
+    pub use headroom_assess::migration::help::Change as Way;
+
+    use crate::migration::{Environment, VmInputs};
+
+    forward! { fn ways(environment: &Environment, vm: &VmInputs) -> Vec<Way> = migration::help::changes; }
+}
+
+/// Now `settings`.
+#[doc(hidden)]
+pub mod network {
+    pub use crate::settings::{NetworkInForce, StorageInForce};
+}
+
+/// Saved-state migration.
+pub mod quick {
+    pub use headroom_assess::migration::quick::*;
+
+    #[doc(hidden)]
+    pub use headroom_assess::migration::quick::Obstacle as NoThroughput;
+}
+
+/// Schedules for draining and patching hosts.
+pub mod schedule {
+    pub use headroom_assess::migration::schedule::*;
+
+    aliases! { Tried = migration::schedule::Trial; }
+}
+
+/// Workload profiles and their defaults.
+#[doc(hidden)]
+#[deprecated = "use `headroom::settings::workload`"]
+pub mod workload {
+    use std::sync::LazyLock;
+    use std::time::Duration;
+
+    use crate::migration::dirtying::{Pattern, Writer};
+    use crate::model::platform::Fact;
+    use crate::model::{PlatformId, VmGroup, Workload, WorkloadProfile};
+    use crate::settings::choices::Choice;
+    use crate::settings::{Origin, Setting, workload};
+    use crate::units::{ByteRate, Memory, Percent};
+
+    /// The defaults of a workload profile.
+    #[derive(Debug, Clone, Copy, PartialEq)]
+    pub struct Profile {
+        pub id: WorkloadProfile,
+        pub name: &'static str,
+        pub pattern: Pattern,
+        pub dirty_rate: Fact<ByteRate>,
+        /// As a share of the memory in use.
+        pub working_set: Fact<Percent>,
+        pub boot: Fact<Duration>,
+    }
+
+    /// A workload with its defaults filled in.
+    #[derive(Debug, Clone, Copy, PartialEq)]
+    pub struct WorkloadInForce {
+        pub pattern: Pattern,
+        pub dirty_rate: Setting<ByteRate>,
+        pub working_set: Setting<Memory>,
+        pub boot: Setting<Duration>,
+    }
+
+    /// In the order of the variants of [`WorkloadProfile`].
+    static PROFILES: LazyLock<Vec<Profile>> = LazyLock::new(|| {
+        let mut all: Vec<Profile> = WorkloadProfile::ALL.iter().copied().map(profile).collect();
+        all.sort_by_key(|profile| profile.id as usize);
+        all
+    });
+
+    fn profile(id: WorkloadProfile) -> Profile {
+        let workload = Workload {
+            profile: id,
+            ..Workload::default()
+        };
+        // Each KiB of this amount is a hundredth of a percent.
+        let defaults = WorkloadInForce::of(&workload, Memory::from_kib(10_000));
+        Profile {
+            id,
+            name: id.word().label,
+            pattern: defaults.pattern,
+            dirty_rate: fact(defaults.dirty_rate),
+            working_set: fact(
+                defaults
+                    .working_set
+                    .map(|set| Percent::from_hundredths(set.kib())),
+            ),
+            boot: fact(defaults.boot),
+        }
+    }
+
+    fn fact<T>(Setting { value, origin }: Setting<T>) -> Fact<T> {
+        let (source, verified) = match origin {
+            Origin::Default { source, verified } => (source, verified),
+            Origin::Pinned => ("entered in the plan", true),
+        };
+        Fact {
+            value,
+            source,
+            verified,
+        }
+    }
+
+    impl Profile {
+        pub fn all() -> impl Iterator<Item = &'static Profile> {
+            PROFILES.iter()
+        }
+
+        pub fn of(id: WorkloadProfile) -> &'static Profile {
+            &PROFILES[id as usize]
+        }
+    }
+
+    impl WorkloadInForce {
+        /// Fills in the defaults for a VM that uses this much memory.
+        pub fn of(workload: &Workload, in_use: Memory) -> WorkloadInForce {
+            let group = VmGroup {
+                workload: *workload,
+                memory_in_use: Some(in_use),
+                ..VmGroup::new("", in_use, 1)
+            };
+            // The platform only supplies a default for the memory in use.
+            let current = workload::WorkloadInForce::of(&group, PlatformId::Proxmox);
+            WorkloadInForce {
+                pattern: current.pattern.value,
+                dirty_rate: current.dirty_rate,
+                working_set: current.working_set,
+                boot: current.boot,
+            }
+        }
+
+        /// The guest as a source of dirty pages, limited to its assigned memory.
+        pub fn writer(&self, assigned: Memory) -> Writer {
+            Writer {
+                pattern: self.pattern,
+                rate: self.dirty_rate.value,
+                working_set: self.working_set.value.min(assigned),
+            }
+        }
+    }
+}

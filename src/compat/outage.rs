@@ -1,0 +1,64 @@
+//! Outage timelines and availability, with their former names.
+
+pub use headroom_analysis::outage::*;
+
+#[doc(hidden)]
+pub use self::timeline::boot;
+#[doc(hidden)]
+pub use crate::migration::{Detection, GuestFailover, Outage, START_UP, range, restart};
+#[doc(hidden)]
+pub use crate::settings::OperationsInForce;
+
+use crate::model::{Operations, Plan, PlatformId};
+use crate::settings::Setting;
+
+/// The operations settings that do not depend on the platform, with their defaults filled in.
+#[doc(hidden)]
+#[deprecated = "use `headroom::settings::OperationsInForce`"]
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Habits {
+    pub patches_per_year: Setting<u32>,
+    pub patch_minutes: Setting<u32>,
+    pub hosts_at_once: Setting<Option<u32>>,
+    pub host_mtbf_hours: Setting<u32>,
+    pub repair_hours: Setting<u32>,
+    pub cross_subnet: Setting<bool>,
+    pub application_seconds: Setting<u32>,
+}
+
+impl Habits {
+    /// Fills in the defaults.
+    pub fn of(operations: &Operations) -> Habits {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        plan.operations.clone_from(operations);
+        let all = OperationsInForce::of(&plan);
+        Habits {
+            patches_per_year: all.patches_per_year,
+            patch_minutes: all.patch_minutes,
+            hosts_at_once: all.hosts_at_once,
+            host_mtbf_hours: all.host_mtbf_hours,
+            repair_hours: all.repair_hours,
+            cross_subnet: all.cross_subnet,
+            application_seconds: all.application_seconds,
+        }
+    }
+}
+
+/// The restarts after a host failure, over time.
+pub mod timeline {
+    pub use headroom_analysis::outage::timeline::*;
+
+    use std::time::Duration;
+
+    use crate::compat::migration::workload::WorkloadInForce;
+    use crate::compat::ranges::{End, scaled};
+    use crate::model::VmGroup;
+
+    /// The best, likely or worst time that a VM takes to boot alone.
+    #[doc(hidden)]
+    #[deprecated = "use `headroom::migration::boot`"]
+    pub fn boot(group: &VmGroup, end: End) -> Duration {
+        let boot = WorkloadInForce::of(&group.workload, group.memory.assigned()).boot;
+        scaled(boot.value, end.amount(!boot.is_default()))
+    }
+}

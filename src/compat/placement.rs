@@ -1,0 +1,53 @@
+//! N+k placement, with the bin-packing modules that are now in `packing`.
+
+pub use headroom_solver::placement::*;
+
+#[doc(hidden)]
+pub use crate::cluster::Planned;
+#[doc(hidden)]
+pub use crate::packing::{assign, bounds, exact, fitting, portfolio, prices};
+
+/// Now the root module `packing`.
+#[doc(hidden)]
+pub mod packing {
+    pub use crate::packing::{Need, Order};
+
+    use crate::cluster::Rooms;
+    use crate::packing::Fit;
+
+    aliases! {
+        Lot = packing::Lot;
+        Packing = packing::Packing;
+        Put = packing::Put;
+        Ranks = packing::Ranks;
+        Weights = packing::Weights;
+    }
+
+    /// The heuristic that chooses a host.
+    #[deprecated = "use `headroom::packing::Fit`"]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum Rule {
+        BestFit,
+        FirstFit,
+        WorstFit,
+        DotProduct,
+    }
+
+    /// Packs VMs greedily.
+    #[deprecated = "use `headroom::packing::pack`"]
+    pub fn pack(
+        rooms: &mut Rooms,
+        weights: &Weights,
+        lots: &[Lot],
+        need: Need,
+        rule: Rule,
+    ) -> Packing {
+        let fit = match rule {
+            Rule::BestFit => Fit::Best,
+            Rule::FirstFit => Fit::First,
+            Rule::WorstFit => Fit::Worst,
+            Rule::DotProduct => Fit::DotProduct,
+        };
+        crate::packing::pack(rooms, weights, lots, need, fit)
+    }
+}

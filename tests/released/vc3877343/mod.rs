@@ -1,0 +1,4 @@
+//! Release c3877343.
+
+mod paths;
+mod program;
