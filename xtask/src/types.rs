@@ -10,10 +10,48 @@ const PLAN: &str = include_str!("../../docs/schema/plan-v2.schema.json");
 const REPORT: &str = include_str!("../../docs/schema/report-v1.schema.json");
 const MODULE: &str = include_str!("../../docs/schema/module-v1.schema.json");
 
+/// Type names of earlier releases, each with its current name.
+const RENAMED: [(&str, &str); 13] = [
+    ("Answers", "Sections"),
+    ("FrontierPoint", "Point"),
+    ("LiveMigration", "Live"),
+    ("MigrationHelp", "Help"),
+    ("MigrationMethod", "Method"),
+    ("MoveStep", "Step"),
+    ("NetworkInForce", "ReportNetwork"),
+    ("OperationsInForce", "ReportOperations"),
+    ("PolicyInForce", "ReportPolicy"),
+    ("QuickMigration", "Quick"),
+    ("RuleFigures", "FigureTable"),
+    ("StorageInForce", "ReportStorage"),
+    ("VmBands", "Bands"),
+];
+
+/// Released types that no schema defines, derived from those that the schemas do define.
+const DERIVED: &str = r#"
+/** A number; `null` if it is too large to be exact. */
+export type Quantity = number | null;
+
+/** Whether a failure is survived. */
+export type Verdict = Level["verdict"];
+
+/** The order in which VMs restart. */
+export type RestartPriority = RestartTime["priority"];
+
+/** The effective value of a setting, with its origin. */
+export type InForce<Value> = Omit<InForceBoolean, "value"> & { value: Value };
+
+/** The answer to one question, with the plan's problems. */
+export type Part<Answer> = Omit<MigrationAnswer, "answer"> & { answer: Answer | null };
+
+/** The figures of a pre-copy migration that finishes. */
+export type LiveFigures = Omit<Extract<Live, { outcome: "converged" }>, "outcome">;
+"#;
+
 /// The names of types, by the addresses at which schemas refer to them.
 type Names = BTreeMap<String, String>;
 
-/// Declarations of everything that the published schemas define.
+/// Declarations of everything that the published schemas define, and of the types of earlier releases.
 pub fn declarations() -> Outcome<String> {
     let (mut plan, report, module) = (read(PLAN)?, read(REPORT)?, read(MODULE)?);
     // A plan of version 1 has no field that one of version 2 lacks: one type describes both.
@@ -27,7 +65,10 @@ pub fn declarations() -> Outcome<String> {
             text += &declaration(&names[&address(schema, name)], definition, &names);
         }
     }
-    Ok(text)
+    for (old, new) in RENAMED {
+        text += &format!("\n/** @deprecated Use `{new}`. */\nexport type {old} = {new};\n");
+    }
+    Ok(text + DERIVED)
 }
 
 /// A schema whose references are complete addresses.
@@ -170,5 +211,14 @@ mod tests {
         names.sort_unstable();
         names.dedup();
         assert_eq!(names.len(), count);
+    }
+
+    #[test]
+    fn each_former_name_refers_to_an_existing_type() {
+        let text = declarations().unwrap();
+        for (_, new) in RENAMED {
+            let is_declared = |kind| text.contains(&format!("export {kind} {new} "));
+            assert!(is_declared("interface") || is_declared("type"), "{new}");
+        }
     }
 }
