@@ -18,7 +18,7 @@ use crate::settings::host::host_reserve;
 use crate::settings::processors::{Alike, alike, has_open_processor, processors, serves};
 use crate::survival::Verdict;
 use crate::units::{Memory, count};
-use crate::validate::supported_hosts;
+use crate::validate::{host_limit_name, supported_hosts};
 
 pub(super) const CHECKS: &[Check] = &[
     check(
@@ -142,11 +142,7 @@ fn number_of_hosts(plan: &Plan, _: &Answers) -> Option<Seen> {
     let place = Place::Host(0, "hosts[].count");
     let (hosts, most) = (plan.host_count(), supported_hosts(plan).value);
     let limit = most.map_or("no limit is known".to_owned(), |most| {
-        format!(
-            "{} supports {}",
-            plan.platform_facts().name,
-            count(most.into())
-        )
+        format!("{} supports {}", host_limit_name(plan), count(most.into()))
     });
     let is_supported = most.is_none_or(|most| hosts <= most.into());
     let found = format!("{}; {limit}", counted(hosts, "host", "hosts"));

@@ -17,9 +17,9 @@ use test_support::plain::{answers, plain};
 mod described;
 mod every_check;
 mod examples;
+mod host_limit;
 mod links;
 mod ports;
-mod said;
 
 /// What is known about a check; nothing: it is not about this plan.
 fn state(plan: &Plan, code: &str) -> Option<State> {

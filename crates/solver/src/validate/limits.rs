@@ -8,6 +8,7 @@ use crate::cluster::{Cluster, HostIndex};
 use crate::model::platform::Fact;
 use crate::model::{FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, Witness, WitnessPlace};
 use crate::settings::PolicyInForce;
+use crate::settings::choices::Choice;
 use crate::settings::ports::GuestPorts;
 use crate::survival::quorum::unit_sizes;
 use crate::units::{count, shown};
@@ -73,6 +74,7 @@ pub(super) fn check_e2001_platform_limits(
         };
         let verified = if fact.verified { "" } else { " (not verified)" };
         let kinds = facts.other_kinds.filter(|_| code == 2001);
+        let is_storage_limit = code == 2001 && limiting_storage(plan).is_some();
         let (most, action) = match kinds {
             Some(kinds) => (
                 format!(
@@ -85,18 +87,23 @@ pub(super) fn check_e2001_platform_limits(
                 "Split the cluster; where a SAN holds the VMs, choose dynamic quorum without a \
                  storage pool.",
             ),
+            None if is_storage_limit => (count(most.into()), "Split the cluster."),
             None => (
                 format!("{}{verified}", count(most.into())),
                 "Split the cluster, or choose a newer platform.",
             ),
         };
+        let name = if is_storage_limit {
+            host_limit_name(plan)
+        } else {
+            facts.name.to_owned()
+        };
         problems.push(Problem::warning(
             code,
             Place::Field(field),
             format!(
-                "The plan has {} {noun}; {} supports {most}.",
+                "The plan has {} {noun}; {name} supports {most}.",
                 count(found),
-                facts.name,
             ),
             action,
         ));
@@ -149,8 +156,27 @@ fn most_hosts_in(plan: &Plan, policy: &PolicyInForce) -> Fact<Option<u32>> {
     }
 }
 
-/// Most hosts with such a storage on them.
-fn most_with_storage(kind: StorageKind) -> Option<Fact<Option<u32>>> {
+/// Names what sets [`supported_hosts`]: the platform, with the storage if that has a lower limit.
+pub fn host_limit_name(plan: &Plan) -> String {
+    let platform = plan.platform_facts().name;
+    match limiting_storage(plan) {
+        Some(kind) => format!("{platform} with {}", kind.word().label),
+        None => platform.to_owned(),
+    }
+}
+
+/// The plan's storage type with the lowest host limit, if that is below the platform's.
+fn limiting_storage(plan: &Plan) -> Option<StorageKind> {
+    let of_platform = plan.platform_facts().hosts_per_cluster.value;
+    plan.storage_kinds()
+        .filter_map(|kind| Some((kind, most_with_storage(kind)?.value?)))
+        .filter(|&(_, limit)| limit < of_platform.unwrap_or(u32::MAX))
+        .min_by_key(|&(_, limit)| limit)
+        .map(|(kind, _)| kind)
+}
+
+/// The host limit of a storage type, if it has one.
+pub fn most_with_storage(kind: StorageKind) -> Option<Fact<Option<u32>>> {
     match kind {
         StorageKind::StorageSpacesDirect => Some(Fact::read(
             Some(16),

@@ -9,14 +9,13 @@ mod limits;
 mod names;
 mod numbers;
 mod ranges;
-mod risks;
 mod rules;
 mod services;
 mod sizes;
 mod storage;
 
 #[doc(hidden)]
-pub use limits::{most_hosts, supported_hosts};
+pub use limits::{host_limit_name, most_hosts, most_with_storage, supported_hosts};
 #[doc(hidden)]
 pub use storage::pool_called;
 
@@ -25,9 +24,9 @@ use crate::base::problem::{Code, Place, Problem, Severity};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::Cluster;
 use crate::model::bounds::{MOST_HOSTS, MOST_POOLS, MOST_SERVICES, MOST_VMS};
-use crate::model::{HostState, Plan};
+use crate::model::{HostState, Plan, accepted};
 use crate::settings::PolicyInForce;
-use crate::units::count;
+use crate::units::{count, shown};
 
 /// A plan that was looked at.
 #[derive(Debug, Clone, PartialEq)]
@@ -103,7 +102,7 @@ pub fn check(plan: &Plan) -> Checked {
         services::check_e1057_too_few(plan, &mut problems);
         costs::check_e1058_currencies(plan, &mut problems);
         costs::check_e1059_counts(plan, &mut problems);
-        risks::check_e1061_no_reason(plan, &mut problems);
+        check_e1061_no_reason(plan, &mut problems);
         limits::check_e2004_witness(plan, &policy, &mut problems);
         limits::check_e2012_method(plan, &mut problems);
     }
@@ -240,5 +239,20 @@ fn check_e1003_too_many(plan: &Plan, problems: &mut Vec<Problem>) {
                 "Split the plan, or check the counts.",
             ));
         }
+    }
+}
+
+fn check_e1061_no_reason(plan: &Plan, problems: &mut Vec<Problem>) {
+    let risks = plan.readiness.accepted.iter();
+    for risk in risks.filter(|risk| accepted(risk).is_none()) {
+        problems.push(Problem::warning(
+            1061,
+            Place::Field("readiness.accepted"),
+            format!(
+                "“{}” accepts a risk without a reason: it counts for nothing.",
+                shown(risk)
+            ),
+            "Write the code of the check, a colon and the reason, such as “H2: one circuit until May”.",
+        ));
     }
 }
