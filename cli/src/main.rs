@@ -9,6 +9,8 @@ mod export;
 mod fleet;
 mod input;
 mod learn;
+#[cfg(test)]
+mod reference;
 mod serve;
 mod several;
 mod text;

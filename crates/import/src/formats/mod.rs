@@ -182,12 +182,22 @@ pub(super) fn is_known(header: &Header) -> bool {
     matches!(header.recognised(), Recognised::As(_)) || !recognised(header).is_empty()
 }
 
-/// The tables of `docs/import.md`: every format with the titles that tell it and what is read. A test
-/// compares them.
+/// The tables of `docs/import-formats.md`: each format with its identifying headers and the
+/// columns that are read.
 pub fn described() -> String {
+    const HEADINGS: [&str; FORMATS.len()] = [
+        "VMware",
+        "Hyper-V",
+        "Nutanix",
+        "XenServer and XCP-ng",
+        "Cloud platforms",
+        "Proxmox VE and other tools",
+        "Migration assessment tools",
+    ];
     let mut text = String::new();
-    for formats in FORMATS {
-        text += "| format | recognised by | read | memory in |\n|---|---|---|---|\n";
+    for (heading, formats) in HEADINGS.into_iter().zip(FORMATS) {
+        text += &format!("## {heading}\n\n");
+        text += "| Format | Identified by | Columns read | Memory unit |\n|---|---|---|---|\n";
         for format in formats {
             let needs = format.needed().map(|titles| code(titles, " or "));
             let needs: Vec<String> = needs.collect();

@@ -1,24 +1,32 @@
-//! `docs/import.md` says of every format what the code reads; `HEADROOM_BLESS=1` writes it anew.
+//! Generates `docs/import-formats.md` from the format tables and checks that the page is current.
 
-#![cfg(not(target_family = "wasm"))] // It reads a document; once is enough.
+#![cfg(not(target_family = "wasm"))] // Reads the repository.
 
 use std::path::Path;
 
 use headroom::format::import::formats_described;
 
-const MARKS: [&str; 2] = ["<!-- formats -->\n", "<!-- /formats -->"];
+const INTRODUCTION: &str = "\
+# Import formats
+
+<!-- Generated from the format tables: HEADROOM_BLESS=1 cargo test -p headroom-import described -->
+
+Headroom recognizes these tool exports by their column headers, in CSV, JSON or a workbook. Headers are shown as they
+are compared: in lowercase, without spaces, punctuation or units. A nested JSON field uses its path, so
+`summary.config.name` is `summaryconfigname`. The memory unit applies unless the header or cell has one.
+
+See also [Importing an inventory](import.md) and the [tool-specific rules](import-rules.md#tool-specific-rules).
+";
 
 #[test]
 fn every_format_is_described() {
-    let path = Path::new(test_support::ROOT).join("docs/import.md");
-    let document = std::fs::read_to_string(&path).unwrap();
-    let (before, rest) = document.split_once(MARKS[0]).unwrap();
-    let (found, after) = rest.split_once(MARKS[1]).unwrap();
-    let expect = formats_described();
+    let path = Path::new(test_support::ROOT).join("docs/import-formats.md");
+    let expected = format!("{INTRODUCTION}\n{}\n", formats_described().trim_end());
     if std::env::var_os("HEADROOM_BLESS").is_some() {
-        let text = format!("{before}{}{expect}{}{after}", MARKS[0], MARKS[1]);
-        std::fs::write(&path, text).unwrap();
-    } else {
-        assert_eq!(found, expect, "write it anew with HEADROOM_BLESS=1");
+        std::fs::write(&path, &expected).unwrap();
     }
+    assert!(
+        std::fs::read_to_string(&path).unwrap() == expected,
+        "docs/import-formats.md is out of date; regenerate it with HEADROOM_BLESS=1"
+    );
 }

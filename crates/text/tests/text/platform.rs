@@ -1,33 +1,96 @@
-//! Does the documentation of platforms say what the tables say?
+//! Generates `docs/platforms.md` from the platform tables and checks that the page is current.
 
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use headroom::model::PlatformId;
+use headroom::model::{PlatformId, StorageKind};
 use headroom::report::platform::{FactText, facts};
+use headroom::settings::choices::Choice;
+use headroom::validate::most_with_storage;
 
-const INTRODUCTION: &str = "# Platforms
+const INTRODUCTION: &str = "# Platform limits and defaults
 
-What Headroom knows about each platform, and where it was read. The values in force are
-defaults: each can be entered in the plan, where there is a field for it. “?” marks what was
-recalled or assumed, not read in its source; such figures are marked on the page, too.
+<!-- Generated from the platform tables: HEADROOM_BLESS=1 cargo test -p headroom-text platform -->
 
-This file is written from the tables in `src/model/platform/`:
-`HEADROOM_BLESS=1 cargo test --test core report::platform`.
+You can override any default that has a field in the [plan file](document.md). A question mark flags a value that was
+recalled or assumed and not verified in its source. Hyper-V versions are those of Windows Server.
 ";
 
-/// Platforms in a row that have the same value from the same source.
-fn merged(subject: usize) -> Vec<(Vec<&'static str>, FactText)> {
-    let mut rows: Vec<(Vec<&'static str>, FactText)> = Vec::new();
+const STORAGE_LIMITS: &str = "
+## Hosts in a cluster, by storage type
+
+The lower of the platform's and the storage's limit applies.
+
+| Storage | Value | Source |
+|---|---|---|
+";
+
+/// Name prefixes of platforms with several versions, and their short forms.
+const FAMILIES: [(&str, &str); 2] = [
+    ("Hyper-V, Windows Server ", "Hyper-V"),
+    ("VMware vSphere ", "vSphere"),
+];
+
+/// A platform's family and, if it has several, its version.
+fn short_name(platform: PlatformId) -> (&'static str, Option<&'static str>) {
+    let name = platform.facts().name;
+    FAMILIES
+        .iter()
+        .find_map(|(prefix, family)| Some((*family, Some(name.strip_prefix(prefix)?))))
+        .unwrap_or((name, None))
+}
+
+/// Lists platforms, with consecutive versions as a range.
+fn names(platforms: &[PlatformId]) -> String {
+    let all: Vec<PlatformId> = PlatformId::all().collect();
+    if platforms == all {
+        return "All".to_owned();
+    }
+    let runs = all.chunk_by(|one, next| {
+        short_name(*one).0 == short_name(*next).0
+            && platforms.contains(one) == platforms.contains(next)
+    });
+    let runs = runs.filter(|run| platforms.contains(&run[0]));
+    let names: Vec<String> = runs
+        .map(|run| match (short_name(run[0]), &run[1..]) {
+            ((name, None), _) => name.to_owned(),
+            ((family, Some(only)), []) => format!("{family} {only}"),
+            ((family, Some(first)), [.., last]) => {
+                format!("{family} {first}–{}", short_name(*last).1.unwrap())
+            }
+        })
+        .collect();
+    names.join(", ")
+}
+
+/// Groups the platforms that have the same value from the same source.
+fn merged(subject: usize) -> Vec<(Vec<PlatformId>, FactText)> {
+    let mut rows: Vec<(Vec<PlatformId>, FactText)> = Vec::new();
     for id in PlatformId::all() {
         let fact = facts(id).swap_remove(subject);
         match rows.iter_mut().find(|(_, known)| *known == fact) {
-            Some((names, _)) => names.push(id.facts().name),
-            None => rows.push((vec![id.facts().name], fact)),
+            Some((platforms, _)) => platforms.push(id),
+            None => rows.push((vec![id], fact)),
         }
     }
     rows
+}
+
+fn row(name: &str, value: &str, verified: bool, source: &str) -> String {
+    let mark = if verified { "" } else { " ?" };
+    format!("| {name} | {value}{mark} | {source} |\n")
+}
+
+fn storage_limits() -> String {
+    let mut text = STORAGE_LIMITS.to_owned();
+    for kind in StorageKind::ALL {
+        if let Some(limit) = most_with_storage(*kind) {
+            let value = limit.value.unwrap().to_string();
+            text += &row(kind.word().label, &value, limit.verified, limit.source);
+        }
+    }
+    text
 }
 
 fn document() -> String {
@@ -36,15 +99,26 @@ fn document() -> String {
         let heading = fact.subject;
         let _ = write!(
             text,
-            "\n## {heading}\n\n| platforms | value | source |\n|---|---|---|\n"
+            "\n## {heading}\n\n| Platforms | Value | Source |\n|---|---|---|\n"
         );
-        for (names, fact) in merged(at) {
-            let mark = if fact.verified { "" } else { " ?" };
-            let names = names.join("; ");
-            let _ = writeln!(text, "| {names} | {}{mark} | {} |", fact.value, fact.source);
+        for (platforms, fact) in merged(at) {
+            text += &row(&names(&platforms), &fact.value, fact.verified, fact.source);
+        }
+        // The first subject is the platform's own host limit.
+        if at == 0 {
+            text += &storage_limits();
         }
     }
     text
+}
+
+#[test]
+fn a_version_range_ends_at_a_gap() {
+    use PlatformId::{HyperV2008, HyperV2008R2, HyperV2016, Proxmox};
+    assert_eq!(
+        names(&[HyperV2008, HyperV2008R2, HyperV2016, Proxmox]),
+        "Hyper-V 2008–2008 R2, Hyper-V 2016, Proxmox VE"
+    );
 }
 
 #[test]
@@ -57,6 +131,6 @@ fn the_documentation_is_what_the_tables_say() {
     let found = fs::read_to_string(&path).unwrap_or_default();
     assert!(
         found == written,
-        "docs/platforms.md differs from the tables; HEADROOM_BLESS=1 writes it anew"
+        "docs/platforms.md is out of date; regenerate it with HEADROOM_BLESS=1"
     );
 }
