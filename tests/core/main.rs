@@ -5,6 +5,7 @@
 mod format;
 mod layers;
 mod one_truth;
+mod problems;
 mod scenarios;
 mod sentences;
 mod tidy;

@@ -2,7 +2,6 @@
 
 #![cfg(not(target_family = "wasm"))] // They read the sources; once is enough.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -159,13 +158,18 @@ fn the_core_does_no_input_and_reads_no_clock() {
 #[test]
 fn what_people_keep_has_its_shape_in_format() {
     let mut core = files(&CORE, &[".rs"]);
-    let formats = ["src/format", "crates/document/", "crates/import/"];
+    let formats = [
+        "src/format",
+        "src/compat/format",
+        "crates/document/",
+        "crates/import/",
+    ];
     core.retain(|(path, _)| !formats.iter().any(|folder| path.starts_with(folder)));
     let offences = lines_where(&core, |line| {
         line.contains("serde_json") || line.contains("#[serde(")
     });
     expect_none(
-        "Only src/format and the document and import crates shape documents",
+        "Only the format modules and the document and import crates shape documents",
         &offences,
     );
 }
@@ -262,66 +266,4 @@ fn every_dependency_says_what_it_is_for() {
         "A dependency has a comment: what for, at what cost",
         &offences,
     );
-}
-
-/// Problem codes in the text of a program: numbers passed to `Problem::error` and
-/// `Problem::warning`, constants of `code.rs`, and pairs that a loop reports.
-fn codes_in_sources() -> BTreeSet<u16> {
-    let mut codes = BTreeSet::new();
-    for (path, text) in files(&CORE, &[".rs"]) {
-        let reports = text.contains("Problem::") || path.ends_with("code.rs");
-        let lines = text
-            .lines()
-            .map(|line| line.split("//").next().unwrap_or(""));
-        for line in lines.filter(|_| reports) {
-            let line = line.trim();
-            let alone = line.strip_suffix(',').unwrap_or(line);
-            let constant = line
-                .split("u16 = ")
-                .nth(1)
-                .map(|rest| rest.trim_end_matches(';'));
-            let first_argument = ["Problem::error(", "Problem::warning(", "("]
-                .iter()
-                .filter_map(|call| line.split(call).nth(1))
-                .filter_map(|rest| rest.split(',').next())
-                .find(|word| is_code(word));
-            let found = constant.or(first_argument).or(Some(alone));
-            codes.extend(
-                found
-                    .filter(|word| is_code(word))
-                    .and_then(|word| word.parse::<u16>().ok()),
-            );
-        }
-    }
-    codes
-}
-
-fn is_code(word: &str) -> bool {
-    word.len() == 4
-        && word.starts_with(['1', '2', '3'])
-        && word.chars().all(|c| c.is_ascii_digit())
-        && !word.ends_with("000")
-}
-
-/// The codes that begin a row of a table in the list of problems.
-fn codes_in_the_list() -> BTreeSet<u16> {
-    let text = fs::read_to_string(root().join("docs/problems.md")).unwrap();
-    let mut codes = BTreeSet::new();
-    for row in text.lines().filter_map(|line| line.strip_prefix("| E")) {
-        let code: u16 = row.split(' ').next().unwrap().parse().unwrap();
-        assert!(codes.insert(code), "E{code} is listed twice");
-        assert_eq!(row.matches(" | ").count(), 2, "E{code}: cause and action");
-    }
-    codes
-}
-
-#[test]
-fn every_problem_is_listed_and_every_listed_problem_exists() {
-    let (sources, list) = (codes_in_sources(), codes_in_the_list());
-    assert!(sources.len() > 40, "only {} codes found", sources.len());
-    let name = |code: &u16| format!("E{code}");
-    let unlisted: Vec<String> = sources.difference(&list).map(name).collect();
-    expect_none("Missing in docs/problems.md", &unlisted);
-    let unknown: Vec<String> = list.difference(&sources).map(name).collect();
-    expect_none("Listed in docs/problems.md, but never reported", &unknown);
 }
