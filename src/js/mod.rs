@@ -53,7 +53,8 @@ pub fn failover_capacity(
     values::object(&report::failover_capacity(&plan, &options))
 }
 
-/// Answers only how long VMs are away, and how long it takes to empty each host.
+/// Returns only the `migration` section, with the downtime of each VM. Its `hosts` field is kept for
+/// compatibility; `assess` with the `schedule` option reports drain times in `patchNight`.
 ///
 /// # Errors
 ///
