@@ -11,7 +11,7 @@
 //! | rows of one list may be hosts and VMs | `mixed`, `kinds` |
 //! | rows for each moment become one for each server | `samples` |
 //! | which lists a sheet holds, and what is no part of one | `turned`, `split`, `labels`, `totals`, `several` |
-//! | rows become records of hosts, VMs, clusters | `list`, `cells`, `states`, `taints`, `records`, `inventory` |
+//! | rows become records of hosts, VMs, clusters | `list`, `cells`, `states`, `records`, `inventory` |
 //! | what further tables say, what is listed twice | `facts`, `rules`, `kubernetes`, `vm_names`, `witness`, `repeated` |
 //! | which lists are lacking, and which columns may hold rules | `missing`, `unread_rules` |
 //! | which clusters there are, and what is in each | `clusters`, `files`, `groups` |
@@ -27,7 +27,6 @@ mod added;
 mod amounts;
 mod answers;
 mod assemble;
-mod beside_name;
 mod captions;
 mod cells;
 mod choices;
@@ -96,7 +95,6 @@ mod states;
 mod strays;
 mod summary;
 mod table;
-mod taints;
 mod target;
 mod text;
 mod titles;
@@ -122,6 +120,8 @@ use inventory::Inventory;
 pub use lists::Lists;
 pub use options::{HostsFrom, Options, Wanted};
 pub use present::own_part;
+#[doc(hidden)]
+pub use preview::preview_with_progress;
 pub use preview::{Draft, Preview, preview};
 pub use progress::Progress;
 use report::refusal;
@@ -171,7 +171,18 @@ pub fn open(
     options: &Options,
     current: Option<&Plan>,
 ) -> Result<Opened, Problem> {
-    let inventory = Inventory::of(sources, options, &mut Progress::new(&mut |_| {}));
+    open_with_progress(sources, options, current, &mut Progress::new(&mut |_| {}))
+}
+
+/// Like [`open`], but reports progress.
+#[doc(hidden)]
+pub fn open_with_progress(
+    sources: &Sources,
+    options: &Options,
+    current: Option<&Plan>,
+    progress: &mut Progress<'_>,
+) -> Result<Opened, Problem> {
+    let inventory = Inventory::of(sources, options, progress);
     assemble::assemble(&inventory, options, current)
 }
 

@@ -9,10 +9,9 @@ use super::list::Entry;
 use super::names::some_name;
 use super::report::Problems;
 use super::states::{self, Held};
+use super::titles::{compact, folded};
 use super::vm_names::vm_id;
-use super::{
-    beside_name, ha, not_with, noted, numbered, processors, reach, rules, taints, witness,
-};
+use super::{ha, not_with, noted, numbered, processors, reach, rules, witness};
 use crate::base::problem::Problem;
 use crate::model::{HostGroup, HostState, Power, Priority, VmGroup, VmMemory};
 use crate::units::{self, Megahertz, Memory};
@@ -110,7 +109,7 @@ pub(super) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<H
         (Column::CommunicationState, numbered::communication_state),
         (Column::Enabled, states::enabled_state),
         (Column::Live, states::live_state),
-        (Column::NodeConditions, taints::node_conditions),
+        (Column::NodeConditions, node_conditions),
         (Column::SaidState, states::said_state),
         (Column::OtherState, states::other_state),
         (Column::Condition, states::condition),
@@ -131,7 +130,7 @@ pub(super) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<H
     if entry.text(Column::OutSince).is_some() {
         worst = Some(HostState::Offline);
     }
-    let beside = entry.text(Column::Name).and_then(beside_name::beside_name);
+    let beside = entry.text(Column::Name).and_then(beside_name);
     match (worst, beside) {
         (Some(known), Some(state)) => Some(states::worse(known, state)),
         (known, state) => known.or(state),
@@ -489,4 +488,77 @@ pub(super) fn cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
         is_ha_off: is(Column::HaEnabled) == Some(false),
         witness,
     })
+}
+
+/// What stands behind the name of a host: “h3 (offline)”, “h3 - OFFLINE”, “h3_decommissioned”.
+fn beside_name(name: &str) -> Option<HostState> {
+    let is_out = |state: &HostState| *state != HostState::InService;
+    let in_brackets = name
+        .split_once(['(', '['])
+        .and_then(|(_, beside)| states::host_state_within(beside));
+    let behind = || {
+        let (_, beside) = name.split_once([' ', ':', '/', '_', '–'])?;
+        let word = compact(beside);
+        // Hosts are called after what they do as well: “backup standby”.
+        let says = states::is_out_of_service(&word) || states::is_off(&word);
+        says.then(|| states::host_state(&word).ok())?
+    };
+    let is_later = || {
+        const LATER: &str =
+            "ab 20|from 20|noch nicht|not yet|a partir de 20|desde 20|vanaf 20|pas encore";
+        let (_, beside) = name.split_once(['(', '['])?;
+        let beside = folded(beside);
+        let mut later = LATER.split('|');
+        later
+            .any(|start| beside.starts_with(start))
+            .then_some(HostState::Maintenance)
+    };
+    in_brackets
+        .filter(is_out)
+        .or_else(is_later)
+        .or_else(|| behind().filter(is_out))
+}
+
+/// What the conditions of a node of Kubernetes say, or its taints: whether it answers, and whether it
+/// takes VMs that do not ask for it.
+fn node_conditions(cell: &str) -> Result<HostState, String> {
+    let says = |is: fn(&str, &str) -> bool| {
+        let mut parts = cell.split(", ").filter_map(|part| part.rsplit_once(':'));
+        parts.any(|(what, how)| is(what, how))
+    };
+    let is_lost = |what: &str, how: &str| match what {
+        "Ready" => how != "True",
+        _ => what == "node.kubernetes.io/unreachable" || what == "node.kubernetes.io/not-ready",
+    };
+    let takes_none = |_: &str, how: &str| matches!(how, "NoSchedule" | "NoExecute");
+    Ok(match () {
+        () if says(is_lost) => HostState::Offline,
+        () if says(takes_none) => HostState::Maintenance,
+        () => HostState::InService,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::node_conditions;
+    use crate::model::HostState;
+
+    #[test]
+    fn a_node_says_whether_it_answers_and_takes_vms() {
+        for (cell, expect) in [
+            ("MemoryPressure:False, Ready:True", HostState::InService),
+            ("MemoryPressure:Unknown, Ready:Unknown", HostState::Offline),
+            (
+                "node-role.kubernetes.io/control-plane:NoSchedule",
+                HostState::Maintenance,
+            ),
+            ("dedicated:PreferNoSchedule", HostState::InService),
+            (
+                "node.kubernetes.io/unreachable:NoExecute",
+                HostState::Offline,
+            ),
+        ] {
+            assert_eq!(node_conditions(cell), Ok(expect), "{cell}");
+        }
+    }
 }

@@ -15,11 +15,9 @@
 //! | [`step`] | what can be done, and what does it cost? |
 //! | [`mend`] | which settings mend what the plan itself says is missing? |
 //! | `search` | what is worth a try? |
-//! | `buy` | which hosts are bought? |
 //! | `disks` | what do the disks of the VMs need? |
 //! | `votes` | what do the votes need? |
 
-mod buy;
 mod disks;
 pub mod mend;
 pub mod outlook;

@@ -4,12 +4,11 @@ use std::rc::Rc;
 
 use super::super::change::{places, tolerating};
 use super::super::growth::{grown, growth};
-use super::super::hosts::of_classes;
+use super::super::hosts::{ClassPurchase, Purchases, of_classes};
 use super::super::moves::{Advice, fewest_moves, moves_towards};
-use super::buy::{bought, offers};
 use super::disks::{for_data, for_room};
 use super::votes::{beside_more_hosts, for_sites, for_tie, for_votes, is_tied};
-use super::{Action, Lack, Mend, Moved, Outlook, Step};
+use super::{Action, Bought, Lack, Mend, Moved, Outlook, Step};
 use crate::assess::{Answers, Basis, times_away};
 use crate::model::{FailureUnit, HostState, Plan};
 use crate::outage::service::{has_rule, parted};
@@ -496,4 +495,35 @@ fn moves_apart(plan: &Plan, answers: &Answers) -> Option<Step> {
         moves: moves_towards(&cluster, &placement, &answers.migration),
         cluster,
     })))
+}
+
+/// The [`offers`] with which these failures are survived.
+fn bought(plan: &Plan, failures: u32, effort: Effort) -> Vec<Vec<Bought>> {
+    of_classes(plan, failures, effort).map_or_else(Vec::new, |purchases| offers(&purchases))
+}
+
+/// Each by itself is enough: what costs least where prices are known, else the fewest of one class; then fewer
+/// in new places, where there are such.
+fn offers(purchases: &Purchases) -> Vec<Vec<Bought>> {
+    if let Some(mix) = &purchases.cheapest {
+        let each = mix.hosts.iter().map(|(like, count)| Bought {
+            like: like.clone(),
+            count: *count,
+            unit: FailureUnit::Host,
+            domains: Vec::new(),
+        });
+        return vec![each.collect()];
+    }
+    let enough = |class: &ClassPurchase| {
+        let at = class.hosts.above.as_ref().filter(|at| at.number > 0)?;
+        Some(vec![Bought {
+            like: class.like.clone(),
+            count: at.number,
+            unit: at.tried.cluster.failure_unit,
+            domains: at.tried.domains.clone(),
+        }])
+    };
+    let advised = purchases.advised().map(|(class, _)| class);
+    let classes = advised.into_iter().chain(&purchases.in_new_places);
+    classes.filter_map(enough).collect()
 }
