@@ -85,7 +85,8 @@ impl Format {
     /// Whether the hosts of it have no votes: a server beside them restarts their VMs, however few of
     /// them are left.
     pub(super) fn has_no_votes(&self) -> bool {
-        clouds::FORMATS.iter().any(|one| std::ptr::eq(one, self))
+        // By name: a constant has no single address to compare.
+        clouds::FORMATS.iter().any(|one| one.name == self.name)
     }
 
     /// Whether a table of it lists the guests of one node, unless it names nodes.
