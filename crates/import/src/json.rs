@@ -7,11 +7,11 @@
 //! path (`summary.config.name`), lists of texts one cell. The text is read once, without a tree of
 //! its rows in memory.
 
-use serde::de::{
-    Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor,
-};
+use std::cell::Cell;
 
-use super::records_table::{TOO_MANY_COLUMNS, TOO_MUCH, Table};
+use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
+
+use super::records_table::{Exceeded, Table};
 use super::report::refusal;
 use super::sheet::Sheet;
 use super::{captions, csv, nested, summary};
@@ -20,9 +20,6 @@ use headroom_document::{code, limits};
 
 /// Objects deeper than this are not looked into: those of Kubernetes need six levels.
 const DEEPEST: usize = 7;
-
-/// What keeps a text of more than is read from being taken for a damaged one.
-const TOO_MANY_ROWS: &str = "too many rows";
 
 /// The tables of a text.
 #[derive(Debug, Default)]
@@ -46,41 +43,45 @@ pub(super) fn tables(text: &str) -> Result<Tables, Problem> {
 }
 
 fn read(text: &str) -> Result<Tables, Problem> {
-    match serde_json::from_str::<Found>(text) {
-        Ok(found) => Ok(found.0),
-        Err(error) => Err(refused(&error)),
-    }
+    let abort = Abort::default();
+    parse(text, &abort).map_err(|error| match abort.0.get() {
+        Some(Exceeded::Rows) => csv::too_many_rows(),
+        Some(Exceeded::Columns) => csv::too_many_columns(),
+        Some(Exceeded::Bytes) => super::too_large(limits::SHEETS_BYTES),
+        None => refusal(
+            code::UNKNOWN_KIND,
+            format!("This looks like JSON that is damaged or incomplete: {error}."),
+            "Export it again: a copy or a download may have been cut off.",
+        ),
+    })
 }
 
-fn refused(error: &serde_json::Error) -> Problem {
-    match error.to_string() {
-        said if said.starts_with(TOO_MANY_ROWS) => return csv::too_many_rows(),
-        said if said.starts_with(TOO_MANY_COLUMNS) => return csv::too_many_columns(),
-        said if said.starts_with(TOO_MUCH) => return super::too_large(limits::SHEETS_BYTES),
-        _ => {}
-    }
-    refusal(
-        code::UNKNOWN_KIND,
-        format!("This looks like JSON that is damaged or incomplete: {error}."),
-        "Export it again: a copy or a download may have been cut off.",
-    )
+fn parse(text: &str, abort: &Abort) -> serde_json::Result<Tables> {
+    let mut from = serde_json::Deserializer::from_str(text);
+    let mut reader = Reader::default();
+    let mut top = Object::default();
+    Seed(Member {
+        reader: &mut reader,
+        into: &mut top,
+        name: "",
+        depth: 0,
+        abort,
+    })
+    .deserialize(&mut from)?;
+    top.put_into(&mut reader.found)
+        .map_err(|limit| abort.because::<serde_json::Error>(limit))?;
+    from.end()?;
+    Ok(reader.found)
 }
 
-struct Found(Tables);
+/// Records which limit stopped the parser, because a serde error can carry only text.
+#[derive(Default)]
+struct Abort(Cell<Option<Exceeded>>);
 
-impl<'de> Deserialize<'de> for Found {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Found, D::Error> {
-        let mut reader = Reader::default();
-        let mut top = Object::default();
-        Seed(Member {
-            reader: &mut reader,
-            into: &mut top,
-            name: "",
-            depth: 0,
-        })
-        .deserialize(from)?;
-        top.put_into(&mut reader.found).map_err(D::Error::custom)?;
-        Ok(Found(reader.found))
+impl Abort {
+    fn because<E: Error>(&self, limit: Exceeded) -> E {
+        self.0.set(Some(limit));
+        E::custom("limit exceeded")
     }
 }
 
@@ -94,12 +95,12 @@ struct Reader {
 
 impl Reader {
     /// A text with more of them than that is none that a tool writes.
-    fn check_room<E: Error>(&mut self) -> Result<(), E> {
+    fn check_room<E: Error>(&mut self, abort: &Abort) -> Result<(), E> {
         self.others += 1;
         if self.found.lists.len() + self.others <= limits::COLUMNS {
             Ok(())
         } else {
-            Err(E::custom(TOO_MANY_COLUMNS))
+            Err(abort.because(Exceeded::Columns))
         }
     }
 }
@@ -115,7 +116,7 @@ struct Object {
 
 impl Object {
     /// An object with fields of its own is a row; one without is nothing but a container.
-    fn put_into(mut self, found: &mut Tables) -> Result<(), &'static str> {
+    fn put_into(mut self, found: &mut Tables) -> Result<(), Exceeded> {
         if !self.cells.is_empty() {
             let is_list = |object: &mut Object| object.is_named_list();
             let lists: Vec<Object> = self.objects.extract_if(.., is_list).collect();
@@ -261,6 +262,7 @@ struct Member<'a> {
     into: &'a mut Object,
     name: &'a str,
     depth: usize,
+    abort: &'a Abort,
 }
 
 impl<'de> Take<'de> for Member<'_> {
@@ -273,17 +275,19 @@ impl<'de> Take<'de> for Member<'_> {
                 path: String::new(),
                 depth: 0,
                 into: &mut cells,
+                abort: self.abort,
             }))?
             .is_some()
         {
             if table.row_count() >= limits::ROWS {
-                return Err(A::Error::custom(TOO_MANY_ROWS));
+                return Err(self.abort.because(Exceeded::Rows));
             }
             let is_object = cells
                 .iter()
                 .all(|(path, _): &(String, String)| !path.is_empty());
             if is_object && !cells.is_empty() {
-                table.add(cells.drain(..)).map_err(A::Error::custom)?;
+                let added = table.add(cells.drain(..));
+                added.map_err(|limit| self.abort.because::<A::Error>(limit))?;
             }
             let left = cells.drain(..).take(limits::COLUMNS - texts.len());
             texts.extend(left.map(|(_, text)| text));
@@ -292,7 +296,7 @@ impl<'de> Take<'de> for Member<'_> {
             return self.text(&texts.join(", "));
         }
         if table.row_count() > 0 {
-            self.reader.check_room()?;
+            self.reader.check_room(self.abort)?;
             let name = match self.name {
                 "" => &self.into.name,
                 name => name,
@@ -319,19 +323,20 @@ impl<'de> Take<'de> for Member<'_> {
                 into: &mut object,
                 name: if is_itself { "" } else { &name },
                 depth: self.depth + 1,
+                abort: self.abort,
             }))?;
         }
         if self.depth == 0 {
             *self.into = object;
         } else if !object.cells.is_empty() || !object.objects.is_empty() {
-            self.reader.check_room()?;
+            self.reader.check_room(self.abort)?;
             self.into.objects.push(object);
         }
         Ok(())
     }
 
     fn text<E: Error>(self, text: &str) -> Result<(), E> {
-        self.reader.check_room()?;
+        self.reader.check_room(self.abort)?;
         let cell = (self.name.to_owned(), text.to_owned());
         self.into.cells.push(cell);
         Ok(())
@@ -347,6 +352,7 @@ struct Cells<'a> {
     path: String,
     depth: usize,
     into: &'a mut Vec<(String, String)>,
+    abort: &'a Abort,
 }
 
 impl<'de> Take<'de> for Cells<'_> {
@@ -354,7 +360,7 @@ impl<'de> Take<'de> for Cells<'_> {
         if self.path.is_empty() && self.depth == DEEPEST {
             summary::summarise(fields, self.into)
         } else {
-            flatten(fields, &self.path, self.depth, self.into)
+            flatten(fields, &self.path, self.depth, self.into, self.abort)
         }
     }
 
@@ -368,6 +374,7 @@ impl<'de> Take<'de> for Cells<'_> {
                 path: String::new(),
                 depth: DEEPEST,
                 into: &mut texts,
+                abort: self.abort,
             }))?
             .is_some()
         {
@@ -400,6 +407,7 @@ fn flatten<'de, A: MapAccess<'de>>(
     path: &str,
     depth: usize,
     into: &mut Vec<(String, String)>,
+    abort: &Abort,
 ) -> Result<(), A::Error> {
     if depth >= DEEPEST {
         while fields.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
@@ -411,7 +419,7 @@ fn flatten<'de, A: MapAccess<'de>>(
     }
     while let Some(name) = fields.next_key::<String>()? {
         if into.len() >= limits::COLUMNS {
-            return Err(A::Error::custom(TOO_MANY_COLUMNS));
+            return Err(abort.because(Exceeded::Columns));
         }
         let path = match path {
             "" => name,
@@ -421,6 +429,7 @@ fn flatten<'de, A: MapAccess<'de>>(
             path,
             depth: depth + 1,
             into,
+            abort,
         }))?;
     }
     Ok(())

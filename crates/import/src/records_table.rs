@@ -5,8 +5,13 @@ use super::sheet::Sheet;
 use crate::base::Interner;
 use headroom_document::limits;
 
-pub(super) const TOO_MANY_COLUMNS: &str = "too many columns";
-pub(super) const TOO_MUCH: &str = "too much";
+/// The size limit that an input exceeds.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Exceeded {
+    Rows,
+    Columns,
+    Bytes,
+}
 
 /// Rows with the columns that have come up so far.
 #[derive(Default)]
@@ -20,13 +25,13 @@ impl Table {
     pub(super) fn add(
         &mut self,
         cells: impl Iterator<Item = (String, String)>,
-    ) -> Result<(), &'static str> {
+    ) -> Result<(), Exceeded> {
         let mut row: Vec<Option<String>> = Vec::new();
         for (path, text) in cells {
             let (number, _) = self.columns.insert_full(path);
             let place = number;
             if place >= limits::COLUMNS {
-                return Err(TOO_MANY_COLUMNS);
+                return Err(Exceeded::Columns);
             }
             if row.len() <= place {
                 row.resize(place + 1, None);
@@ -40,7 +45,7 @@ impl Table {
         }
         self.body.end_row(self.body.row_count() + 1);
         if self.body.size() > limits::SHEETS_BYTES {
-            Err(TOO_MUCH)
+            Err(Exceeded::Bytes)
         } else {
             Ok(())
         }

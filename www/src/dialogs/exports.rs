@@ -30,9 +30,25 @@ enum Deed {
 const TEXT: &[Deed] = &[Deed::Copy, Deed::Save];
 const PICTURE: &[Deed] = &[Deed::Save, Deed::Png];
 
+/// The export kinds that are charts.
+const CHARTS: [&str; 12] = [
+    "hosts",
+    "levels",
+    "pairs",
+    "times",
+    "migration",
+    "night",
+    "drain",
+    "outage",
+    "year",
+    "growth",
+    "frontier",
+    "rules",
+];
+
 /// What can be done with a kind of file: pictures are saved, texts are copied, too.
-fn deeds(title: &str) -> &'static [Deed] {
-    if title.ends_with("SVG or PNG") {
+fn deeds(kind: &str) -> &'static [Deed] {
+    if CHARTS.contains(&kind) {
         PICTURE
     } else {
         TEXT
@@ -69,7 +85,7 @@ pub fn Exports(props: &AboutPlan) -> Html {
     };
     let row = |(kind, title): &(&'static str, &'static str)| {
         html! {
-            <tr><th scope="row">{ *title }</th>{ for deeds(title).iter().map(|deed| button(kind, title, *deed)) }</tr>
+            <tr><th scope="row">{ *title }</th>{ for deeds(kind).iter().map(|deed| button(kind, title, *deed)) }</tr>
         }
     };
     html! {
@@ -120,4 +136,16 @@ pub fn save(
             dispatch.emit(Action::Notify(Notice::failure(failure)));
         });
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{KINDS, PICTURE, deeds};
+
+    #[test]
+    fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {
+        for (kind, title) in KINDS {
+            assert_eq!(deeds(kind) == PICTURE, title.contains("PNG"), "{kind}");
+        }
+    }
 }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use headroom::base::explain::{Explanation, Input};
+use headroom::base::explain::{DEFAULT, Explanation, Input};
 use headroom::model::Plan;
 use yew::prelude::*;
 
@@ -96,14 +96,14 @@ fn derivation(explanation: &Explanation) -> Html {
 }
 
 fn input(input: &Input) -> Html {
-    let rest = input.origin.strip_prefix("default");
+    let rest = input.origin.strip_prefix(DEFAULT);
     html! {
         <tr>
             <th scope="row">{ &input.name }</th>
             <td>{ &input.value }</td>
             <td>
                 if rest.is_some() {
-                    <b class="default">{ "default" }</b>
+                    <b class="default">{ DEFAULT }</b>
                 }
                 { rest.unwrap_or(&input.origin) }
             </td>

@@ -3,7 +3,6 @@
 use headroom::base::Status;
 use headroom::chart::levels::Survived;
 use headroom::report::levels::Chip;
-use headroom::report::{VerdictText, WITH_PLANNED};
 use yew::prelude::*;
 
 use super::Page;
@@ -101,11 +100,6 @@ fn without_answers(page: Page<'_>) -> Html {
     }
 }
 
-/// The headline, in which there is no room for the placement that it is about: that is said below it.
-fn without_planned(text: &VerdictText) -> String {
-    text.headline.replace(WITH_PLANNED, "")
-}
-
 fn verdict(page: Page<'_>, answers: &Answered) -> Html {
     let text = &answers.verdict;
     let about = match page.model.age() {
@@ -118,7 +112,7 @@ fn verdict(page: Page<'_>, answers: &Answered) -> Html {
             { icon(text.status) }
             <span key={text.status.word()} class="word">{ text.status.word() }</span>
             // After another word it is another sentence, not one that has moved.
-            <strong key={text.status.key()}>{ without_planned(text) }</strong>
+            <strong key={text.status.key()}>{ text.short_headline.as_ref().unwrap_or(&text.headline) }</strong>
             { for about.map(|about| html! { <em key={text.headline.clone()}>{ about }</em> }) }
         </output>
     }
@@ -133,8 +127,8 @@ fn detail(page: Page<'_>, answers: &Answered) -> Html {
         Status::Tight => [next, &text.detail],
         _ => [&text.detail, next],
     };
-    let is_planned = without_planned(text) != text.headline;
-    let about = if is_planned {
+    // The strip is too narrow for the full headline, so the placement is named here.
+    let about = if text.short_headline.is_some() {
         "With the planned placement."
     } else {
         ""

@@ -22,6 +22,9 @@ pub struct Explanation {
     pub source: String,
 }
 
+/// The prefix of the [`Input::origin`] of every default value. The web app highlights it.
+pub const DEFAULT: &str = "default";
+
 /// One input of a formula.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Input {

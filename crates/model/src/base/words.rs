@@ -44,9 +44,18 @@ fn listed(mut names: Vec<String>, most: usize) -> String {
         let more = names.split_off(most.saturating_sub(1).max(1)).len();
         names.push(format!("{} more", count(more as u64)));
     }
+    joined(&names, "and")
+}
+
+/// Joins alternatives: `a`, `a or b`, `a, b or c`.
+pub fn alternatives(names: &[String]) -> String {
+    joined(names, "or")
+}
+
+fn joined(names: &[String], conjunction: &str) -> String {
     match names.split_last() {
         None => String::new(),
         Some((last, [])) => last.clone(),
-        Some((last, others)) => format!("{} and {last}", others.join(", ")),
+        Some((last, others)) => format!("{} {conjunction} {last}", others.join(", ")),
     }
 }

@@ -212,16 +212,17 @@ impl<T> From<Fact<T>> for Setting<T> {
 
 impl fmt::Display for Origin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        use crate::base::explain::DEFAULT;
         match self {
             Origin::Pinned => f.write_str("entered in the plan"),
             Origin::Default {
                 source,
                 verified: true,
-            } => write!(f, "default: {source}"),
+            } => write!(f, "{DEFAULT}: {source}"),
             Origin::Default {
                 source,
                 verified: false,
-            } => write!(f, "default, not verified: {source}"),
+            } => write!(f, "{DEFAULT}, not verified: {source}"),
         }
     }
 }

@@ -10,7 +10,7 @@
 //!
 //! Sources: the platform's facts ([`crate::model::platform`]), each overridden by the plan.
 
-use crate::base::explain::{Explanation, Input};
+use crate::base::explain::{DEFAULT, Explanation, Input};
 use crate::cluster::Size;
 use crate::model::{DynamicMemoryCount, HostGroup, Plan, Power, VmGroup, VmMemory, VmOverhead};
 use crate::settings::PolicyInForce;
@@ -183,7 +183,7 @@ pub fn explain_host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) 
             Input::new(
                 "least free",
                 least_free.value,
-                format!("default: {}", least_free.source),
+                format!("{DEFAULT}: {}", least_free.source),
             ),
         ],
         source: "Headroom's definition; each input names its own source".to_owned(),

@@ -126,10 +126,9 @@ impl Figure {
 /// The verdicts, and the answers that differ.
 fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     type Show = fn(&Side) -> Figure;
+    const VERDICT: &str = "Verdict";
     let rows: [(&str, Show); 12] = [
-        ("Verdict", |side| {
-            Figure::Text(verdict_cell(&side.assessment))
-        }),
+        (VERDICT, |side| Figure::Text(verdict_cell(&side.assessment))),
         ("Name", |side| Figure::Text(side.plan.name.clone().into())),
         ("Platform", |side| {
             Figure::Text(side.plan.platform_facts().name.into())
@@ -179,7 +178,7 @@ fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     let rows = rows.iter().filter_map(|(head, show)| {
         let [before, now] = both.each_ref().map(show);
         let cells = [before.cell(), now.cell()];
-        let is_shown = cells[0] != cells[1] || *head == "Verdict";
+        let is_shown = cells[0] != cells[1] || *head == VERDICT;
         let change = now.change_since(&before);
         let [then, since] = cells;
         is_shown.then(|| vec![Cell::from(*head), then, since, change.into()])

@@ -7,7 +7,7 @@ use super::headroom::{headroom, probe, size};
 use super::levels::of_room;
 use super::words::{amount, exact_memory, hosts, unit_name};
 use crate::assess::{Answers, Assessment, Basis};
-use crate::base::explain::{Explanation, Input};
+use crate::base::explain::{DEFAULT, Explanation, Input};
 use crate::cluster::sizing::explain_host_room;
 use crate::cluster::{Cluster, Dimension};
 use crate::migration;
@@ -140,8 +140,8 @@ pub fn more_vms(plan: &Plan, answers: &Answers, policy: &PolicyInForce) -> Expla
             "VM to add",
             size(probe),
             match plan.probe {
-                Some(_) => "entered in the plan",
-                None => "default: the most frequent size in the plan",
+                Some(_) => "entered in the plan".to_owned(),
+                None => format!("{DEFAULT}: the most frequent size in the plan"),
             },
         ),
         Input::new(

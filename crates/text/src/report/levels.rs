@@ -294,12 +294,9 @@ pub(super) fn broken_already(answers: &Answers, worst: &FailingSet) -> String {
         _ => {
             let left = vms_of(cluster, &worst.left_over, true);
             let certainty = match worst.reason {
+                Some(_) if left == 1 => "finds no host",
                 Some(_) => "find no host",
                 None => "found no host yet, which is no proof",
-            };
-            let certainty = match left {
-                1 => certainty.replacen("find ", "finds ", 1),
-                _ => certainty.to_owned(),
             };
             let who = match worst.left_over.as_slice() {
                 [one] if left == 1 => unit_name(cluster, *one),

@@ -123,11 +123,11 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
 
 /// A time with what it may be instead: `likely 14 s (9–25 s)`; just `14 s` if it is that for sure.
 pub fn likely(range: &Range) -> String {
-    let text = with_range(range);
-    if text.contains('(') {
-        format!("likely {text}")
+    let cell = time_cell(range);
+    if cell.between.is_empty() {
+        cell.whole()
     } else {
-        text
+        format!("likely {}", cell.whole())
     }
 }
 

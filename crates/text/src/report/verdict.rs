@@ -30,6 +30,8 @@ pub struct VerdictText {
     pub status: Status,
     /// The answer: "Survives any 1 of 12 hosts."
     pub headline: String,
+    /// The headline without its reference to the planned placement, if it has one.
+    pub short_headline: Option<String>,
     /// The next worse truth.
     pub detail: String,
     /// Why, if something certainly fails: the certificate of the worst set.
@@ -53,9 +55,12 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
         .find(|level| level.verdict != Verdict::Survives);
     let status = status(answers, tolerated, worse);
     let by_votes = first_by_votes(answers, levels, tolerated);
+    let [full, short] = [Phrasing::Full, Phrasing::Short]
+        .map(|phrasing| headline(answers, tolerated, worse, phrasing));
     VerdictText {
         status,
-        headline: headline(answers, tolerated, worse),
+        short_headline: (short != full).then_some(short),
+        headline: full,
         detail: match by_votes {
             Some(level) => sentence(answers, level),
             None => detail(answers, tolerated, worse),
@@ -175,16 +180,42 @@ fn depends_on_place(answers: &Answers, tolerated: Option<u32>) -> bool {
 /// What the headline says where the planned placement is tested.
 pub const WITH_PLANNED: &str = " with the planned placement";
 
-fn headline(answers: &Answers, tolerated: Option<u32>, worse: Option<&Level>) -> String {
+/// The variants of a headline.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phrasing {
+    Full,
+    /// Omits the reference to the planned placement.
+    Short,
+    /// Gives the number of survived failures as a lower bound.
+    AtLeast,
+}
+
+impl Phrasing {
+    fn survives(self, failures: &str) -> String {
+        match self {
+            Phrasing::Full | Phrasing::Short => format!("Survives {failures}"),
+            Phrasing::AtLeast => format!("Survives at least {failures}"),
+        }
+    }
+}
+
+fn headline(
+    answers: &Answers,
+    tolerated: Option<u32>,
+    worse: Option<&Level>,
+    phrasing: Phrasing,
+) -> String {
     let loss = Loss::of(&answers.cluster);
     let hosts = answers.cluster.failure_units.len() as u64;
     let wanted = answers.cluster.failures;
     let of = loss.counted(hosts);
     let end = match answers.basis {
-        Basis::Planned if tolerated.is_some() => format!("{WITH_PLANNED}."),
+        Basis::Planned if tolerated.is_some() && phrasing != Phrasing::Short => {
+            format!("{WITH_PLANNED}.")
+        }
         _ => ".".to_owned(),
     };
-    if let Some(headline) = limited_by_votes(answers, tolerated) {
+    if let Some(headline) = limited_by_votes(answers, tolerated, phrasing) {
         return headline;
     }
     if tolerated.is_some() && !answers.cluster.must_restart_any() {
@@ -233,11 +264,11 @@ fn headline(answers: &Answers, tolerated: Option<u32>, worse: Option<&Level>) ->
         (Some(0), Some(_)) => format!("Undecided whether any 1 of {of} can be lost{end}"),
         (Some(0), None) => format!("Every VM has its place{end}"),
         (Some(most), _) if most < wanted => format!(
-            "Survives {}, but not any {}{end}",
-            loss.any(most, hosts),
+            "{}, but not any {}{end}",
+            phrasing.survives(&loss.any(most, hosts)),
             count((most + 1).into()),
         ),
-        (Some(most), _) => format!("Survives {}{end}", loss.any(most, hosts)),
+        (Some(most), _) => format!("{}{end}", phrasing.survives(&loss.any(most, hosts))),
     }
 }
 
@@ -265,7 +296,11 @@ fn first_by_votes<'a>(
 }
 
 /// The headline where votes survive less than memory does.
-fn limited_by_votes(answers: &Answers, tolerated: Option<u32>) -> Option<String> {
+fn limited_by_votes(
+    answers: &Answers,
+    tolerated: Option<u32>,
+    phrasing: Phrasing,
+) -> Option<String> {
     let any = |most| {
         let all = answers.cluster.failure_units.len() as u64;
         Loss::of(&answers.cluster).any(most, all)
@@ -295,8 +330,8 @@ fn limited_by_votes(answers: &Answers, tolerated: Option<u32>) -> Option<String>
         Limit::OnlyIfElsewhere(most) => {
             let standing = answers.ground.after(most);
             Some(format!(
-                "Survives {} only if {}.",
-                any(most),
+                "{} only if {}.",
+                phrasing.survives(&any(most)),
                 third_place(&answers.ground, standing, most)
             ))
         }
@@ -452,14 +487,14 @@ fn next(answers: &Answers, status: Status, tolerated: Option<u32>) -> Option<Str
 
 /// The headline of a verdict that was found with less search than others: more failures may be survived than it says.
 pub(super) fn verdict_so_far(answers: &Answers) -> String {
-    let headline = verdict(answers, &answers.levels).headline;
     let next = answers.tolerated().map_or(0, |most| most + 1);
     // What depends on a place is not found by more search.
     let has_ground = answers.ground.after(next).footing() == Footing::Kept;
-    match answers.verdict_on(next) {
-        Verdict::Undecided if has_ground => {
-            headline.replacen("Survives any", "Survives at least any", 1)
-        }
-        _ => headline,
-    }
+    let phrasing = match answers.verdict_on(next) {
+        Verdict::Undecided if has_ground => Phrasing::AtLeast,
+        _ => Phrasing::Full,
+    };
+    let mut levels = answers.levels.iter();
+    let worse = levels.find(|level| level.verdict != Verdict::Survives);
+    headline(answers, tolerated(&answers.levels), worse, phrasing)
 }

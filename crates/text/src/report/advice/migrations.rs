@@ -4,7 +4,7 @@ use super::super::blocks::{AdviceText, Block, Cell, Details, Row, Table};
 use super::super::migration::{find_out, likely, outcome as ending, slowest};
 use crate::base::Status;
 use crate::base::explain::Explanation;
-use crate::base::words::{counted, list};
+use crate::base::words::{alternatives, counted};
 use crate::migration::help::{self, Change};
 use crate::migration::precopy::{self, Limit, Migration, Outcome};
 use crate::migration::stop_rules::{KNOWN_RULES, KnownRule, Under};
@@ -114,7 +114,7 @@ fn details(plan: &Plan, environment: &Environment, at: usize, vm: &VmInputs) -> 
     let mut blocks = Vec::new();
     let ways: Vec<String> = help::changes(environment, vm).iter().map(way).collect();
     if !ways.is_empty() {
-        let ways = list(&ways, ways.len()).replace(" and ", " or ");
+        let ways = alternatives(&ways);
         blocks.push(Block::Note(format!("It converges with {ways}.")));
     }
     for explained in [explain::live(plan, at), explain::quick(plan, at)] {

@@ -182,6 +182,7 @@ impl There {
             headroom: "–".to_owned(),
             text: VerdictText {
                 headline: format!("{}{more}", first.cause),
+                short_headline: None,
                 detail: format!(
                     "Without that limit: {} {}",
                     self.text.headline, self.text.detail

@@ -44,10 +44,10 @@ pub(super) fn meanwhile(
     let Some((unit, holds)) = other_may_fail(plan, placement, night, effort) else {
         return (all, None);
     };
-    let other = match unit {
-        FailureUnit::Host => "another host",
-        FailureUnit::Site => "a whole site",
-        FailureUnit::FaultDomain => "a whole fault domain",
+    let (other, name) = match unit {
+        FailureUnit::Host => ("another host", "Another host"),
+        FailureUnit::Site => ("a whole site", "A site"),
+        FailureUnit::FaultDomain => ("a whole fault domain", "A fault domain"),
     };
     let sentence = if holds.iter().all(|holds| *holds) {
         format!("All the time {other} may fail as well: proved.")
@@ -63,7 +63,7 @@ pub(super) fn meanwhile(
     });
     all.push(Meanwhile {
         head: capitalised(other),
-        name: capitalised(&other.replace("whole ", "")),
+        name: name.to_owned(),
         waves: waves.collect(),
     });
     (all, Some(sentence))
