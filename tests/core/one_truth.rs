@@ -78,6 +78,11 @@ fn claims_are_found_where_they_are() {
     let text = "Safe: Survives any 2 of 12 hosts.\nMemory survives any 3 of 4 hosts, quorum \
                 survives 1.\nWithin 80 % of the memory of each host: survives any 1 of 12 hosts.";
     assert_eq!(claims(text), [(2, false)]);
+    // If the verdict is reworded, `claims` must follow, or it would find nothing to check.
+    let plan = test_support::plain::plain(&[16; 3], &[(6, 0), (6, 1), (6, 2)]);
+    let answers = assess(&plan, EFFORT).answers.unwrap();
+    let headline = headroom::report::verdict(&answers, &answers.levels).headline;
+    assert_eq!(claims(&headline), [(1, false)]);
 }
 
 /// What disagrees with the number in force, in files of these kinds among others.

@@ -7,16 +7,16 @@ mod support;
 use headroom::format::import::{Content, File, Gathered, Opened, Options, gather, open, open_each};
 use headroom_workbook::read;
 use support::{V_DISK, V_HOST, V_INFO, opened, texts, workbook};
+use test_support::wording;
 
 #[track_caller]
-fn says(opened: &Opened, code: u16, expect: &str) {
-    let mut problems = opened.problems.iter();
-    let said = problems.any(|problem| problem.code.0 == code && problem.cause.contains(expect));
-    assert!(said, "{code} {expect}: {:#?}", opened.problems);
+fn says(opened: &Opened, code: u16, values: &[&str]) {
+    wording::check_problem(&opened.problems, code, values);
 }
 
 #[test]
 fn sheets_that_are_not_read_are_named_with_why() {
+    let _wording = wording::snapshot!();
     let v_memory: &[&[&str]] = &[
         &["VM", "Size MiB", "Overhead", "Max"],
         &["web", "1", "1", "1"],
@@ -29,36 +29,26 @@ fn sheets_that_are_not_read_are_named_with_why() {
         ("notes", &[&["to do"], &["call Kim"]]),
     ]);
     let opened = opened(&bytes);
-    says(
-        &opened,
-        3422,
-        "a.xlsx, vMemory was not read: it looks like RVTools vMemory, but has no column “consumed”",
-    );
-    says(
-        &opened,
-        3422,
-        "2 sheets are of neither hosts nor VMs with their memory and left out: vDisk, notes.",
-    );
+    says(&opened, 3422, &["consumed"]);
+    says(&opened, 3422, &["2", "vDisk", "notes"]);
 }
 
 /// They are missing, as in a list of any other kind.
 #[test]
 fn sheets_of_vms_without_memory_keep_a_requirement_from_being_met() {
+    let _wording = wording::snapshot!();
     let more: &[&[&str]] = &[&["VM", "vCPU", "Host"], &["more", "4", "esx1"]];
     let opened = opened(&workbook(&[
         ("vInfo", V_INFO),
         ("vHost", V_HOST),
         ("More", more),
     ]));
-    says(
-        &opened,
-        3427,
-        "More was not read: it looks like a list of VMs",
-    );
+    says(&opened, 3427, &[]);
 }
 
 #[test]
 fn a_sheet_of_hosts_without_memory_gives_their_names() {
+    let _wording = wording::snapshot!();
     let v_host: &[&[&str]] = &[
         &["Host", "Datacenter", "Speed", "# Cores"],
         &["esx1", "D", "2600", "32"],
@@ -71,16 +61,13 @@ fn a_sheet_of_hosts_without_memory_gives_their_names() {
         (host.name.as_str(), host.cores, host.memory.kib()),
         ("esx1", 32, 0)
     );
-    says(
-        &opened,
-        3403,
-        "vHost: The list of hosts has no column of memory",
-    );
-    says(&opened, 3423, "1 host whose memory is not known: esx1.");
+    says(&opened, 3403, &[]);
+    says(&opened, 3423, &["esx1"]);
 }
 
 #[test]
 fn lists_on_one_sheet_and_captions_above_them_are_told_apart() {
+    let _wording = wording::snapshot!();
     let rows: &[&[&str]] = &[
         &["Cluster North"],
         &[],
@@ -131,17 +118,14 @@ fn lists_on_one_sheet_and_captions_above_them_are_told_apart() {
         ),
         ("web", 2, "e1")
     );
-    says(&opened, 3409, "row 1 (Cluster North)");
-    says(&opened, 3409, "row 7 (Total)");
-    says(
-        &opened,
-        3422,
-        "all, row 9: the list with the titles LUN, Paths, Size, Used, Free, Tier",
-    );
+    says(&opened, 3409, &["1", "North"]);
+    says(&opened, 3409, &["7"]);
+    says(&opened, 3422, &["9", "Tier"]);
 }
 
 #[test]
 fn columns_with_a_meaning_are_kept_and_others_are_not() {
+    let _wording = wording::snapshot!();
     let rows: &[&[&str]] = &[
         &[
             "VM",
@@ -169,11 +153,7 @@ fn columns_with_a_meaning_are_kept_and_others_are_not() {
         texts(&read(&bytes).unwrap()[0])[1],
         "web|poweredOn|False|2|4096||apart-web|e1"
     );
-    says(
-        &opened(&bytes),
-        3418,
-        "1 VM has rules of DRS that this table does not describe: apart-web",
-    );
+    says(&opened(&bytes), 3418, &[]);
 }
 
 /// The columns that tell clusters apart are among those that are read.

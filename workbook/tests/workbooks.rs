@@ -9,12 +9,13 @@ use headroom_workbook::{read, read_telling};
 use support::{
     V_DISK, V_HOST, V_INFO, opened, pack, part, parts, shared, texts, workbook, worksheet,
 };
+use test_support::wording;
 
 #[track_caller]
-fn refused(bytes: &[u8], code: &str, cause: &str) {
+fn refused(bytes: &[u8], code: &str, values: &[&str]) {
     let problem = read(bytes).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
-    assert!(problem.cause.contains(cause), "{problem}");
+    wording::check(&problem.cause, values);
 }
 
 #[test]
@@ -59,6 +60,7 @@ fn a_workbook_without_any_known_sheet_is_read_whole() {
 
 #[test]
 fn formulas_are_not_run_and_far_cells_are_refused() {
+    let _wording = wording::snapshot!();
     let rows: &[&[&str]] = &[
         &["VM", "vCPUs", "Memory (GiB)"],
         &["a", "2", "<c r=\"C2\"><f>WEBSERVICE(1)</f><v>16</v></c>"],
@@ -72,13 +74,14 @@ fn formulas_are_not_run_and_far_cells_are_refused() {
     // Where every column may be read, a far cell is not dropped, and takes no room.
     for titles in [&["VM", "Speicher"][..], &["VM", "vCPUs", "Memory (GiB)"]] {
         let rows: &[&[&str]] = &[titles, &["<c r=\"XFD1048576\"><v>1</v></c>"]];
-        refused(&workbook(&[("s", rows)]), "E3502", "4,096 columns");
+        refused(&workbook(&[("s", rows)]), "E3502", &["4,096"]);
     }
 }
 
 /// Nothing is cut off, and nothing is left out without a word.
 #[test]
 fn what_is_more_than_is_read_is_refused() {
+    let _wording = wording::snapshot!();
     let header: &[&str] = &["VM", "vCPUs", "Memory (GiB)", "Possible owners"];
     let owners = |letters: usize| ["a", "1", "1", &"n".repeat(letters)].map(str::to_owned);
     let with_owners = |letters: usize| {
@@ -89,7 +92,7 @@ fn what_is_more_than_is_read_is_refused() {
     let sheets = read(&with_owners(32_767)).unwrap();
     let longest = sheets[0].rows().last().unwrap().cell(3);
     assert_eq!(longest.len(), 32_767);
-    refused(&with_owners(4 * 32_767 + 1), "E3502", "32,767 characters");
+    refused(&with_owners(4 * 32_767 + 1), "E3502", &["32,767"]);
     let empty: &[&[&str]] = &[];
     let names: Vec<String> = (0..200).map(|number| format!("s{number}")).collect();
     let mut sheets: Vec<(&str, &[&[&str]])> =
@@ -97,7 +100,7 @@ fn what_is_more_than_is_read_is_refused() {
     sheets[199] = ("vInfo", V_INFO);
     assert_eq!(read(&workbook(&sheets)).unwrap().len(), 1);
     sheets.push(("more", empty));
-    refused(&workbook(&sheets), "E3502", "200 sheets");
+    refused(&workbook(&sheets), "E3502", &["200"]);
     // What is not read may be as long as it likes.
     let notes = format!(
         "<c t=\"inlineStr\"><is><t>{}</t></is></c>",
@@ -127,6 +130,7 @@ fn huge_names_are_shortened_by_the_core() {
 
 #[test]
 fn bombs_are_refused_before_they_unpack() {
+    let _wording = wording::snapshot!();
     let honest = || parts(&[("vInfo", V_INFO)]);
     let with = |more: support::Part| {
         let mut parts = honest();
@@ -134,26 +138,26 @@ fn bombs_are_refused_before_they_unpack() {
         pack(&parts)
     };
     let texts = "<si><t>a</t></si>".repeat(2_500_000);
-    refused(&with(shared("2500000", &texts)), "E3502", "32 MiB");
+    refused(&with(shared("2500000", &texts)), "E3502", &["32 MiB"]);
     let long = format!("<si><t>{}</t></si>", "a".repeat(2 << 20));
-    refused(&with(shared("1", &long)), "E3502", "1 MiB");
+    refused(&with(shared("1", &long)), "E3502", &["1 MiB"]);
     refused(
         &with(shared("999999999999", "<si><t>a</t></si>")),
         "E3502",
-        "claims",
+        &[],
     );
     let late = format!("<!-- {} -->", "x".repeat(100_000));
     let late = part(
         "xl/sharedStrings.xml",
         &format!("{late}<sst uniqueCount=\"4000000000\"></sst>"),
     );
-    refused(&with(late), "E3502", "claims");
+    refused(&with(late), "E3502", &[]);
     let rows = "<row><c><v>1</v></c></row>".repeat(250_100);
     let sheet = part("xl/worksheets/sheet1.xml", &worksheet(&rows));
     let mut parts = honest();
     parts.retain(|(name, _)| name != "xl/worksheets/sheet1.xml");
     parts.push(sheet);
-    refused(&pack(&parts), "E3502", "250,000 rows");
+    refused(&pack(&parts), "E3502", &["250,000"]);
 }
 
 #[test]
@@ -178,14 +182,11 @@ fn an_archive_that_lies_about_its_sizes_is_measured_all_the_same() {
 
 #[test]
 fn what_is_no_workbook_is_refused() {
-    refused(b"", "E3501", "cannot be read");
-    refused(b"PK\x03\x04", "E3501", "cannot be read");
-    refused(
-        &pack(&[part("readme.md", "hello")]),
-        "E3501",
-        "cannot be read",
-    );
-    refused(&vec![0; (32 << 20) + 1], "E3502", "32 MiB");
+    let _wording = wording::snapshot!();
+    refused(b"", "E3501", &[]);
+    refused(b"PK\x03\x04", "E3501", &[]);
+    refused(&pack(&[part("readme.md", "hello")]), "E3501", &[]);
+    refused(&vec![0; (32 << 20) + 1], "E3502", &["32 MiB"]);
 }
 
 #[test]

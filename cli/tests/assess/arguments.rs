@@ -1,34 +1,32 @@
 //! Which arguments does the command take, and what does it say about others?
 
 use crate::support::ask;
+use test_support::wording;
 
 #[test]
 fn what_cannot_be_read_is_refused_with_a_reason() {
-    let refused = |arguments: &[&str], input: &str, part: &str| {
+    let _wording = wording::snapshot!();
+    let refused = |arguments: &[&str], input: &str, values: &[&str]| {
         let answer = ask(arguments, input);
-        assert_eq!((answer.status, answer.output.as_str()), (2, ""), "{part}");
-        assert!(answer.errors.contains(part), "{part}: {}", answer.errors);
+        assert_eq!(
+            (answer.status, answer.output.as_str()),
+            (2, ""),
+            "{arguments:?}"
+        );
+        wording::check(&answer.errors, values);
     };
-    refused(&[], "", "<FILE>");
-    refused(&["-"], "", "E3007: ");
-    refused(&["-"], "{\"format\": \"headroom-plan\"}", "E3002: ");
-    refused(&["-", "other"], "", "“other” cannot be read");
-    refused(
-        &["no/such/file.json"],
-        "",
-        "“no/such/file.json” cannot be read",
-    );
-    refused(&["--wrong", "-"], "", "unexpected argument '--wrong'");
+    refused(&[], "", &[]);
+    refused(&["-"], "", &["E3007"]);
+    refused(&["-"], "{\"format\": \"headroom-plan\"}", &["E3002"]);
+    refused(&["-", "other"], "", &["other"]);
+    refused(&["no/such/file.json"], "", &["no/such/file.json"]);
+    refused(&["--wrong", "-"], "", &["--wrong"]);
     refused(
         &["--failures", "many", "-"],
         "",
-        "'--failures <K>': it needs a number of hosts",
+        &["--failures <K>", "many"],
     );
-    refused(
-        &["--failures"],
-        "",
-        "a value is required for '--failures <K>'",
-    );
+    refused(&["--failures"], "", &["--failures <K>"]);
 }
 
 #[test]

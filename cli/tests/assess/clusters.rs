@@ -1,6 +1,7 @@
 //! What does the command answer about a file with several clusters?
 
 use crate::support::{ask, json};
+use test_support::wording;
 
 /// Full needs both of its hosts; Free has room enough for the VMs of both.
 const TWO: &str = "Host,Memory (GiB),Cores,Cluster\n\
@@ -16,6 +17,7 @@ const DATACENTERS: &str = "Host,Memory (GiB),Cores,Cluster,Datacenter\n\
 
 #[test]
 fn each_cluster_is_answered_by_itself() {
+    let _wording = wording::snapshot!();
     let answer = ask(&["--details", "-"], TWO);
     assert_eq!(answer.status, 0, "{}", answer.errors);
     let (free, full) = answer
@@ -26,8 +28,8 @@ fn each_cluster_is_answered_by_itself() {
         free.starts_with("# Cluster Free: 2 hosts, 1 VM\n"),
         "{free}"
     );
-    assert!(free.contains("Any one of 2 hosts can be lost."), "{free}");
-    assert!(full.contains("k = 1: Fails for"), "{full}");
+    wording::check(&free, &["2"]);
+    wording::check(&full, &["1"]);
     assert!(
         !full.contains("e1") && !free.contains("f1"),
         "VMs stay in their cluster"
@@ -54,11 +56,9 @@ fn each_cluster_is_answered_by_itself() {
 /// Each cluster is a line, however few there are, and a section where more is asked.
 #[test]
 fn clusters_are_a_line_each_unless_more_is_asked() {
+    let _wording = wording::snapshot!();
     let short = ask(&["-"], TWO).output;
-    assert!(
-        short.starts_with("2 clusters: 1 not safe, 1 safe.\n"),
-        "{short}"
-    );
+    wording::check(&short, &["2"]);
     assert_eq!(short.lines().count(), 4, "{short}");
     let moves = ask(&["--moves", "-"], TWO).output;
     assert_eq!(moves.matches("\nMoves\n").count(), 2, "{moves}");
@@ -66,16 +66,11 @@ fn clusters_are_a_line_each_unless_more_is_asked() {
 
 #[test]
 fn what_is_required_holds_for_every_cluster() {
+    let _wording = wording::snapshot!();
     let answer = ask(&["--require", "1", "-"], TWO);
     assert_eq!(answer.status, 1);
     let errors = &answer.errors;
-    assert!(
-        errors.contains("Full: required: not met for k = 1."),
-        "{errors}"
-    );
-    let summary = "required: k = 1 is not met by 1 of 2 clusters: Full.\n";
-    assert!(errors.ends_with(summary), "{errors}");
-    assert!(!errors.contains("Free: required"), "{errors}");
+    wording::check(errors, &["Full", "1", "2"]);
     assert_eq!(ask(&["--require", "0", "-"], TWO).status, 0);
     assert_eq!(
         ask(&["--require", "1", "--cluster", "Free", "-"], TWO).status,
@@ -97,6 +92,7 @@ fn what_is_required_holds_for_every_cluster() {
 
 #[test]
 fn one_cluster_is_asked_about_by_its_name() {
+    let _wording = wording::snapshot!();
     let of = |name: &str, text: &str| ask(&["--json", "--cluster", name, "-"], text);
     let kiel = of("Kiel/Prod", DATACENTERS);
     assert_eq!(kiel.status, 0, "{}", kiel.errors);
@@ -108,22 +104,18 @@ fn one_cluster_is_asked_about_by_its_name() {
     assert_eq!(report["answers"]["failoverCapacity"]["tolerated"], 1);
     let bonn = json(&of("bonn/prod", DATACENTERS));
     assert_eq!(bonn["answers"]["failoverCapacity"]["tolerated"], 0);
-    let refused = |name: &str, text: &str, part: &str| {
+    let refused = |name: &str, text: &str, values: &[&str]| {
         let answer = of(name, text);
         assert_eq!((answer.status, answer.output.as_str()), (2, ""), "{name}");
-        assert!(answer.errors.contains(part), "{}", answer.errors);
+        wording::check(&answer.errors, values);
     };
-    refused(
-        "Prod",
-        DATACENTERS,
-        "“Prod” may be each of these: Bonn/Prod, Kiel/Prod. Name one as it stands here",
-    );
-    refused("Test", DATACENTERS, "“Test”. It has: Bonn/Prod, Kiel/Prod.");
-    refused("Test", TWO, "It has: Free, Full.");
+    refused("Prod", DATACENTERS, &["Prod", "Bonn/Prod", "Kiel/Prod"]);
+    refused("Test", DATACENTERS, &["Test", "Bonn/Prod", "Kiel/Prod"]);
+    refused("Test", TWO, &["Free", "Full"]);
     refused(
         "Prod",
         "{\"format\":\"headroom-plan\",\"version\":1,\"platform\":\"ganeti\"}",
-        "leave the option out",
+        &[],
     );
     let none = ask(&["-", "--cluster"], TWO);
     assert!(
@@ -136,6 +128,7 @@ fn one_cluster_is_asked_about_by_its_name() {
 
 #[test]
 fn a_cluster_that_cannot_be_answered_is_said_beside_the_others() {
+    let _wording = wording::snapshot!();
     let more = format!("{TWO}x,4,2,,Elsewhere\n");
     let answer = ask(&["--require", "0", "-"], &more);
     assert_eq!(answer.status, 2, "{}", answer.errors);
@@ -144,13 +137,7 @@ fn a_cluster_that_cannot_be_answered_is_said_beside_the_others() {
         "{}",
         answer.errors
     );
-    assert!(
-        answer
-            .errors
-            .contains("not answered: 1 of 3 clusters: Elsewhere."),
-        "{}",
-        answer.errors
-    );
+    wording::check_line(&answer.errors, &["3", "Elsewhere"]);
     assert!(
         answer.output.contains("\nFree       Safe "),
         "{}",
@@ -163,6 +150,7 @@ fn a_cluster_that_cannot_be_answered_is_said_beside_the_others() {
 /// No VM of a host that is in no cluster restarts anywhere.
 #[test]
 fn hosts_that_stand_alone_survive_nothing() {
+    let _wording = wording::snapshot!();
     let text = "Host,Cluster,Cores per CPU,# Cores,# Memory\n\
          c1,C,8,16,65536\nc2,C,8,16,65536\nlab,,8,16,65536\nspare,,8,16,65536\n\n\
          VM,Powerstate,Template,CPUs,Memory,Cluster,Host\n\
@@ -176,13 +164,7 @@ fn hosts_that_stand_alone_survive_nothing() {
         "{}",
         answer.output
     );
-    assert!(
-        answer
-            .errors
-            .contains("not met by 1 of 3 clusters: host lab."),
-        "{}",
-        answer.errors
-    );
+    wording::check_line(&answer.errors, &["3", "lab"]);
     let all = json(&ask(&["--json", "-"], text));
     assert_eq!(all["clusters"][1]["kind"], "standAloneHost");
     assert_eq!(
@@ -219,6 +201,7 @@ fn a_file_is_read_whole_or_not_at_all() {
 
 #[test]
 fn what_is_said_of_many_clusters_is_said_once() {
+    let _wording = wording::snapshot!();
     let rows = |row: fn(u32) -> String| (1..=6).map(row).collect::<String>();
     let hosts = rows(|at| format!("a{at},64,16,C{at}\nb{at},64,16,C{at}\n"));
     let vms = rows(|at| format!("vm{at},8,2,a{at},C{at}\n"));
@@ -227,8 +210,5 @@ fn what_is_said_of_many_clusters_is_said_once() {
     );
     let errors = ask(&["-"], &text).errors;
     assert_eq!(errors.matches("E3412").count(), 1, "{errors}");
-    assert!(
-        errors.contains("C1, C2 and 4 more: warning E3412"),
-        "{errors}"
-    );
+    wording::check_line(&errors, &["C1", "C2", "4", "E3412"]);
 }

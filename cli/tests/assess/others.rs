@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use headroom::format::{document, link};
 
 use crate::support::{ask, plan, run};
+use test_support::wording;
 
 /// Two clusters: in one no host can be lost.
 const TWO: &str = "Host,Memory (GiB),Cores,Cluster\n\
@@ -20,31 +21,30 @@ fn file(name: &str, text: &str) -> String {
 
 #[test]
 fn files_are_joined() {
+    let _wording = wording::snapshot!();
     let (hosts, vms) = TWO.split_once("\n\n").unwrap();
     let (hosts, vms) = (file("joined-hosts.csv", hosts), file("joined-vms.csv", vms));
     let answer = ask(&["--require", "1", &hosts, &vms], "");
     assert_eq!(answer.status, 1, "{}", answer.errors);
-    assert!(answer.errors.contains("not met by 1 of 2 clusters: Full."));
+    wording::check_line(&answer.errors, &["2", "Full"]);
 }
 
 #[test]
 fn a_fleet_is_listed_with_its_danger_and_changes() {
+    let _wording = wording::snapshot!();
     let fleet = run("fleet", &["-"], TWO);
     assert_eq!(fleet.status, 0, "{}", fleet.errors);
     let lines: Vec<&str> = fleet.output.lines().collect();
-    assert_eq!(lines[0], "2 clusters: 1 not safe, 1 safe.");
+    wording::check(lines[0], &["2"]);
     assert!(
         lines[2].starts_with("Full ") && lines[3].starts_with("Free "),
         "{lines:?}"
     );
     let csv = run("fleet", &["--format", "csv", "-"], TWO).output;
-    assert!(csv.contains("\r\nFull,Not safe,0,"), "{csv}");
+    wording::check_line(&csv, &["Full", "0"]);
     let before = file("fleet-before.csv", &TWO.replace("c,25,2,f2,Full\n", ""));
     let changed = run("fleet", &["--before", &before, "-"], TWO).output;
-    assert!(
-        changed.contains("N+1 lost in Full: VM c, 25 GiB, is new."),
-        "{changed}"
-    );
+    wording::check(&changed, &["25 GiB"]);
     // The table has a row for each cluster, and those that are gone.
     let earlier = format!(
         "{}\nHost,Memory (GiB),Cores,Cluster\nz,64,8,Old\n",
@@ -59,22 +59,15 @@ fn a_fleet_is_listed_with_its_danger_and_changes() {
     .output;
     let rows: Vec<&str> = csv.lines().collect();
     assert!(rows[0].ends_with(",Why,Changed"), "{csv}");
-    assert!(
-        rows[1].ends_with(",\"N+1 lost in Full: VM c, 25 GiB, is new.\""),
-        "{csv}"
-    );
+    wording::check(rows[1], &["25 GiB"]);
     assert!(
         rows[2].starts_with("Free,") && rows[2].ends_with(','),
         "{csv}"
     );
-    assert_eq!(rows[3], "Old,,,,,,,,,Old is gone.");
+    wording::check(rows[3], &["Old,,,,,,,,,"]);
     let now = file("fleet-now.csv", TWO);
     let compared = run("compare", &[&before, &now], "");
-    assert!(
-        compared.output.contains("N+1 lost in Full"),
-        "{}",
-        compared.output
-    );
+    wording::check_line(&compared.output, &["Full", "N+1"]);
 }
 
 #[test]
@@ -147,6 +140,7 @@ fn links_and_files_are_written() {
 
 #[test]
 fn programs_that_watch_clusters_are_told_in_their_format() {
+    let _wording = wording::snapshot!();
     let junit = ask(&["--format", "junit", "--require", "1", "-"], TWO);
     assert_eq!(junit.status, 1);
     for part in [
@@ -157,8 +151,8 @@ fn programs_that_watch_clusters_are_told_in_their_format() {
         assert!(junit.output.contains(part), "{part}: {}", junit.output);
     }
     let figures = ask(&["--format", "prometheus", "-"], TWO).output;
+    wording::check_line(&figures, &["HELP", "headroom_failures_survived"]);
     for part in [
-        "any may fail, by room, votes and data; of fault domains or sites where the plan asks about those.",
         "# TYPE headroom_failures_survived gauge\n",
         "headroom_failures_survived{cluster=\"Full\"} 0\n",
         "headroom_failures_survived{cluster=\"Free\"} 1\n",
@@ -199,19 +193,14 @@ fn a_cluster_that_loses_its_votes_passes_no_test() {
 /// How many hosts are needed is an answer, but not one about a cluster that is there.
 #[test]
 fn a_plan_without_hosts_is_answered_where_some_are_for_sale() {
+    let _wording = wording::snapshot!();
     const FOR_SALE: &str = r#"{"format":"headroom-plan","version":1,"platform":"proxmox-ve",
         "hosts":[{"name":"s","count":0,"memoryMib":65536,"cores":16},
             {"name":"l","count":0,"memoryMib":131072,"cores":16}],
         "vms":[{"name":"v","count":20,"memoryMib":8192,"vcpus":2}]}"#;
     let answer = ask(&["-"], FOR_SALE);
     assert_eq!(answer.status, 0, "{}", answer.errors);
-    for part in [
-        "No host yet: ",
-        "64 GiB and 16 cores | ",
-        "128 GiB and 16 cores | ",
-    ] {
-        assert!(answer.output.contains(part), "{part}: {}", answer.output);
-    }
+    wording::check(&answer.output, &["64 GiB", "128 GiB", "16"]);
     assert_eq!(ask(&["--require", "1", "-"], FOR_SALE).status, 2);
     assert_eq!(ask(&["--format", "junit", "-"], FOR_SALE).status, 2);
 }
@@ -219,6 +208,7 @@ fn a_plan_without_hosts_is_answered_where_some_are_for_sale() {
 /// Everything that is worth a look fits a screen; the rest is there on request.
 #[test]
 fn a_large_cluster_has_a_short_summary() {
+    let _wording = wording::snapshot!();
     let hosts: String = (0..12).map(|host| format!("h{host},256,32\n")).collect();
     let vms: String = (0..200)
         .map(|vm| format!("v{vm},4,8,h{}\n", vm % 12))
@@ -227,7 +217,7 @@ fn a_large_cluster_has_a_short_summary() {
     let short = ask(&["-"], &text).output;
     assert!(short.lines().count() <= 50, "{short}");
     assert!(short.contains("--details"), "{short}");
-    assert!(short.contains("of its 256 GiB for itself"), "{short}");
+    wording::check(&short, &["256 GiB"]);
     let long = ask(&["--details", "-"], &text).output;
     assert!(long.lines().count() > 400);
 }

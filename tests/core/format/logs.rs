@@ -9,6 +9,7 @@ use headroom::model::{Plan, PlatformId, VmGroup};
 use headroom::report::migration::learned::learned;
 use headroom::units::{BitRate, ByteRate, Memory, parse_memory};
 use proptest::prelude::*;
+use test_support::wording;
 
 const PROXMOX: &str = "\
 2026-03-02 23:59:50 starting migration of VM 201 to node 'north2' (192.0.2.12)
@@ -227,6 +228,7 @@ fn vcenter_says_how_long_each_took() {
 /// 5 s and a second for each 512 MiB that are in use.
 #[test]
 fn times_of_vms_of_different_sizes_say_rate_and_set_up() {
+    let _wording = wording::snapshot!();
     let sizes = [4, 8, 16, 32];
     let vm = |gib| VmGroup {
         memory_in_use: Some(Memory::from_gib(gib)),
@@ -250,11 +252,7 @@ fn times_of_vms_of_different_sizes_say_rate_and_set_up() {
     let alike = [one(8, 0), one(8, 1), one(8, 2)];
     assert_eq!(learn(&plan, &alike), Learned::default());
     let (text, changed) = learned(&plan, &alike);
-    assert!(
-        text.headline.contains("Three migrations"),
-        "{}",
-        text.headline
-    );
+    wording::record(&text.headline);
     assert_eq!(changed, None);
     assert!(learned(&plan, &logged).0.blocks.len() == 2);
     // The memory that was assumed belongs to what was learned.
@@ -308,6 +306,7 @@ fn the_shortest_of_several_downtimes_is_what_the_target_takes() {
 
 #[test]
 fn what_was_learned_is_taken_over_and_narrows_the_band() {
+    let _wording = wording::snapshot!();
     let vm = VmGroup::new("201", Memory::from_gib(8), 2);
     let plan = Plan {
         vms: vec![vm],
@@ -315,11 +314,7 @@ fn what_was_learned_is_taken_over_and_narrows_the_band() {
     };
     let (text, changed) = learned(&plan, &migrations(PROXMOX));
     let changed = changed.unwrap();
-    assert!(
-        text.headline.starts_with("1 migration found"),
-        "{}",
-        text.headline
-    );
+    wording::record(&text.headline);
     assert_eq!(changed.network.setup, Some(Duration::from_millis(8_939)));
     assert!(changed.vms[0].memory_in_use.is_some());
     let width = |plan: &Plan| {

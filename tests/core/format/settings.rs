@@ -16,6 +16,7 @@ use serde_json::Value;
 
 use test_support::arbitrary;
 use test_support::tables::tables;
+use test_support::wording;
 
 type Texts = Vec<(String, String)>;
 
@@ -283,6 +284,7 @@ fn what_validation_says_stands_beside_its_input() {
 
 #[test]
 fn an_empty_input_shows_the_default_with_its_source() {
+    let _wording = wording::snapshot!();
     let form = about(&sample(), "2");
     let shown = input(&form, "vms[].workload.dirtyRateMegabytesPerSecond");
     assert_eq!(
@@ -290,7 +292,7 @@ fn an_empty_input_shows_the_default_with_its_source() {
         ("", "200 MB/s")
     );
     let pattern = input(&form, "vms[].workload.pattern");
-    assert_eq!(pattern.default, "Few pages often");
+    wording::record(&pattern.default);
     // The default of an entered value is that of nothing entered.
     let entered = enter(&sample(), "2", pattern.name, "random").form;
     let entered = input(&entered, pattern.name);
@@ -365,6 +367,7 @@ fn who_chooses_other_vms_takes_along_what_was_entered() {
 
 #[test]
 fn of_many_groups_some_are_offered_and_the_others_found() {
+    let _wording = wording::snapshot!();
     let mut plan = Plan::empty("", PlatformId::HyperV2022);
     for number in 0..150 {
         let name = format!("VM{number:03}");
@@ -374,7 +377,7 @@ fn of_many_groups_some_are_offered_and_the_others_found() {
     // All of them, those of one workload, and single ones.
     assert_eq!(chooser.options.len(), 102);
     assert!(chooser.can_find);
-    assert_eq!(chooser.note, "50 more: enter a part of the name.");
+    wording::check(&chooser.note, &["50"]);
     let mut texts = texts(&about(&plan, "0"));
     put(&mut texts, FIND, "vm14");
     let found = step(&plan, &texts).form.chooser.unwrap();
@@ -385,10 +388,7 @@ fn of_many_groups_some_are_offered_and_the_others_found() {
         .collect();
     assert_eq!(words.len(), 13);
     assert_eq!(words[1], "Workload “General”, 150 groups: 150 VMs");
-    assert_eq!(
-        words[2..4],
-        ["VM000: 1 VM of 4 GiB", "VM140: 1 VM of 4 GiB"]
-    );
+    wording::check(&words[2..4].join("\n"), &["VM000", "4 GiB", "VM140"]);
     assert_eq!((found.chosen.as_str(), found.note.as_str()), ("0", ""));
 }
 
@@ -404,6 +404,7 @@ fn the_slowest_vm_is_looked_at_first_and_a_plan_without_vms_has_no_such_part() {
 
 #[test]
 fn the_effect_compares_the_slowest_vm_before_and_after() {
+    let _wording = wording::snapshot!();
     let before = sample();
     let mut after = before.clone();
     after.network.compression_ratio = Some(Percent::new(200));
@@ -422,12 +423,11 @@ fn the_effect_compares_the_slowest_vm_before_and_after() {
     assert_eq!((faster.len(), faster[2][0].as_str()), (4, "web1"));
     assert_ne!(faster[0][2], faster[1][2]);
     let said = |after: &Plan| effect(&before, after, &[]).headline;
-    assert!(said(&before).contains("The slowest, db1, takes likely "));
-    assert!(!said(&before).contains(" instead of "));
-    assert!(said(&after).contains(" in all instead of "));
+    wording::check(&said(&before), &["db1"]);
+    wording::record(&said(&after));
     after.network.method = Some(MigrationMethod::PostCopy);
     after.platform = PlatformId::KvmPacemaker;
-    assert_eq!(rows(&before, &after, &[0])[1][1], "moves first");
+    wording::record(&rows(&before, &after, &[0])[1][1]);
     let empty = Plan::empty("", PlatformId::HyperV2022);
-    assert_eq!(effect(&empty, &empty, &[]).headline, "The plan has no VM.");
+    wording::record(&effect(&empty, &empty, &[]).headline);
 }

@@ -25,6 +25,7 @@ pub mod sites;
 pub mod tables;
 pub mod three;
 pub mod votes;
+pub mod wording;
 
 /// The root of the repository.
 pub const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");

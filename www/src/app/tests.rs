@@ -20,6 +20,8 @@ use crate::page::Opened;
 use crate::page::Page;
 use crate::state::{self, Action, Look, Start, example};
 
+mod wording;
+
 fn drawn<C: BaseComponent>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String {
     let page = yew::ServerRenderer::<C>::with_props(props);
     futures::executor::block_on(page.hydratable(false).render())
@@ -38,42 +40,31 @@ fn start(view: &str) -> Start {
 }
 
 #[test]
-fn the_first_view_is_drawn_without_a_browser() {
-    let page = first_view();
-    // The headline has no room for more.
-    assert!(
-        page.contains("Survives any 1 of 12 hosts.</strong>"),
-        "{page}"
-    );
-    assert!(page.contains("With the planned placement. Fails"), "{page}");
-}
-
-#[test]
 fn every_view_has_what_it_is_about() {
     let views = [
-        ("", "more VMs</p>"),
         ("plan", "id=\"vm-0-vms---memoryMib\""),
         ("hosts", "data-host=\"12\""),
-        ("failures", "Fails for 3 of 66 pairs"),
-        ("placement", "Adopt this placement"),
         ("migration", "id=\"times\""),
         ("maintenance", "id=\"night\""),
         ("outage", "id=\"year\""),
         ("growth", "id=\"frontier\""),
         ("rules", "id=\"rules\""),
-        ("compare", "Compare"),
-        ("short", "What this rests on"),
-        ("present", "1 of 6"),
         ("report", "class=\"part\""),
     ];
     for (view, expect) in views {
-        let page = drawn::<App>(move || AppProps {
-            start: Rc::new(start(view)),
-        });
-        assert!(page.contains(expect), "{view}: {page}");
-        let selected = format!("id=\"tab-{view}\" href=\"#/{view}\" aria-selected=\"true\"");
-        assert!(page.contains(&selected), "{view}: {page}");
+        check_view(view, expect);
     }
+}
+
+/// Asserts that a view of the example is selected and contains `expect`.
+#[track_caller]
+fn check_view(view: &'static str, expect: &str) {
+    let page = drawn::<App>(move || AppProps {
+        start: Rc::new(start(view)),
+    });
+    assert!(page.contains(expect), "{view}: {page}");
+    let selected = format!("id=\"tab-{view}\" href=\"#/{view}\" aria-selected=\"true\"");
+    assert!(page.contains(&selected), "{view}: {page}");
 }
 
 /// A view of a plan that is not the example.
@@ -86,40 +77,6 @@ fn view_of(plan: &Plan, view: &str) -> String {
             ..start(&view)
         }),
     })
-}
-
-#[test]
-fn a_view_without_answers_says_what_to_do() {
-    let empty = Plan::empty("Empty", PlatformId::Proxmox);
-    for view in [
-        "hosts",
-        "failures",
-        "placement",
-        "growth",
-        "short",
-        "present",
-    ] {
-        let page = view_of(&empty, view);
-        assert!(page.contains("Enter hosts and VMs"), "{view}: {page}");
-    }
-}
-
-#[test]
-fn a_report_for_a_decision_says_nothing_twice() {
-    let mut plan = on_one_host();
-    plan.vms[0].count = 14;
-    let said = "node1 carries more than it has room for";
-    for view in ["short", "present"] {
-        let page = view_of(&plan, view);
-        let main = page.split("<main").nth(1).expect("a view");
-        // What the chart says is its name as well.
-        assert_eq!(
-            main.matches(&format!(">{said}")).count(),
-            1,
-            "{view}: {main}"
-        );
-        assert!(!main.contains("see Placement"), "{view}: {main}");
-    }
 }
 
 #[test]
@@ -154,25 +111,6 @@ fn Above(props: &OpenedProps) -> Html {
     dialog(props.opened, page, Callback::noop())
 }
 
-#[test]
-fn every_dialog_says_what_it_is_for_and_can_be_left() {
-    let dialogs = [
-        (Opened::Share, "Everything, with names and where VMs run"),
-        (Opened::Exports, "Copy: Report for a ticket, Markdown"),
-        (Opened::Versions, "Save all plans as one file"),
-        (Opened::Settings, "What you leave empty has its default"),
-        (Opened::Why, "Fails for 3 of 66 pairs"),
-        (Opened::Examples, "Three nodes with Ceph"),
-        (Opened::Keys, "<kbd>"),
-    ];
-    for (opened, expect) in dialogs {
-        let page = drawn::<Above>(move || OpenedProps { opened });
-        assert!(page.contains(expect), "{opened:?}: {page}");
-        let can_be_left = ["Close", "Cancel"].iter().any(|word| page.contains(word));
-        assert!(can_be_left, "{opened:?}: {page}");
-    }
-}
-
 #[derive(Properties, PartialEq)]
 struct AnswerProps {
     shown: shared::Shared<Answer>,
@@ -200,17 +138,12 @@ fn topic(plan: &Plan, topic: &str) -> String {
 #[test]
 fn answers_have_a_picture_with_its_table() {
     let plan = example::plan();
-    for (about, expect) in [
-        ("times", "The longest downtime of a VM is"),
-        (
-            "rules",
-            "dangerous where it says yes although some loss is not",
-        ),
-        ("curves", "The curves as a table"),
-        ("year", "<table"),
-    ] {
+    for about in ["times", "rules", "curves", "year"] {
         let page = topic(&plan, about);
-        assert!(page.contains(expect), "{about}: {page}");
+        assert!(
+            about != "year" || page.contains("<table"),
+            "{about}: {page}"
+        );
         assert!(
             page.contains("<figure>") && page.contains("<svg"),
             "{about}: {page}"
@@ -360,7 +293,7 @@ fn a_view_for_paper_has_all_rows_as_soon_as_it_is_printed() {
         });
         (
             page.matches("<th scope=\"row\"").count(),
-            page.contains("The first 8 of 400 rows"),
+            page.contains("8 of 400"),
         )
     };
     assert_eq!(rows(Paper::Preview), (8, true));

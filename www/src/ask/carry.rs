@@ -257,6 +257,8 @@ fn effect(before: &VerdictText, changed: &Plan) -> String {
 
 #[cfg(test)]
 mod tests {
+    use test_support::wording;
+
     use super::{Beside, Carried, Carry, Which};
     use crate::ask::assess::Adopt;
     use crate::ask::at_once;
@@ -277,16 +279,13 @@ mod tests {
 
     #[test]
     fn a_vm_moves_and_all_others_stay() {
+        let _wording = wording::snapshot!();
         let mut placed = example::plan();
         let hosts = at_once(Adopt, &placed).expect("a placement");
         assert_eq!(Edit::Place(hosts).apply(&mut placed), Ok(()));
         for plan in [example::plan(), placed.clone()] {
             let carried = carry(&plan, FIRST);
-            assert!(
-                carried.effect.starts_with("Still safe: Survives"),
-                "{}",
-                carried.effect
-            );
+            wording::record(&carried.effect);
             let places = |plan: &Plan| -> Vec<Option<String>> {
                 let vms = plan.vms.iter();
                 let each = vms
@@ -306,6 +305,7 @@ mod tests {
 
     #[test]
     fn a_member_of_a_group_is_pinned_and_released_and_keeps_its_name() {
+        let _wording = wording::snapshot!();
         let plan = example::plan();
         let pinned = carry(
             &plan,
@@ -320,11 +320,7 @@ mod tests {
         assert_eq!((alone[0].count, &alone[0].name), (1, &pinned.name));
         assert_eq!(pinned.plan.vm_count(), plan.vm_count());
         // It cannot restart elsewhere, and that is said.
-        assert!(
-            pinned.effect.starts_with("No longer safe: "),
-            "{}",
-            pinned.effect
-        );
+        wording::record(&pinned.effect);
         let of = (0..pinned.of + 1).map(|number| {
             let question = Carry {
                 from: 2,

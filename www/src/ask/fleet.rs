@@ -108,6 +108,8 @@ impl Ask for JudgeAll {
 
 #[cfg(test)]
 mod tests {
+    use test_support::wording;
+
     use super::{Earlier, Judge, JudgeAll, TakeEach};
     use crate::ask::inventory::{Look, Seen};
     use crate::ask::{Ask, Desk};
@@ -125,6 +127,7 @@ mod tests {
 
     #[test]
     fn clusters_stand_side_by_side_and_are_compared_with_an_earlier_export() {
+        let _wording = wording::snapshot!();
         let mut desk = with(NOW);
         let look = Look {
             remembered: String::new(),
@@ -159,6 +162,6 @@ mod tests {
         let before = Earlier.answer(&mut with(&before), &mut |_| {}).unwrap();
         let before = JudgeAll(before).answer(&mut Desk::default(), &mut |_| {});
         let changes = fleet.changes(&before);
-        assert_eq!(changes, ["N+1 lost in B: VM files, 40 GiB, is new."]);
+        wording::check(&changes.join("\n"), &["B", "files", "40 GiB"]);
     }
 }

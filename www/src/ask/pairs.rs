@@ -42,6 +42,8 @@ impl Pairs {
 
 #[cfg(test)]
 mod tests {
+    use test_support::wording;
+
     use super::{Matrix, Pairs};
     use crate::ask::at_once;
     use crate::state::example;
@@ -64,6 +66,7 @@ mod tests {
 
     #[test]
     fn what_is_wrong_already_is_no_result_of_a_loss() {
+        let _wording = wording::snapshot!();
         let mut plan = Plan::empty("Overfull", PlatformId::Proxmox);
         plan.hosts = vec![HostGroup {
             count: 3,
@@ -77,7 +80,7 @@ mod tests {
         let matrix = at_once(Pairs { part: 0, of: 1 }, &plan).expect("no errors");
         assert_eq!(matrix.rows, Vec::<Vec<_>>::new());
         let already = matrix.already.expect("a sentence");
-        assert!(already.contains("node2 carries more than"), "{already}");
+        wording::check(&already, &["node2"]);
     }
 
     #[test]

@@ -176,7 +176,7 @@ mod tests {
             );
         }
         let wrong = pasted("web\t3\nweb\tlots\n");
-        assert!(wrong.is_err_and(|cause| cause.starts_with("Line 2: “lots”")));
+        assert!(wrong.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "lots"])));
         assert_eq!(cells("web"), None);
     }
 

@@ -96,6 +96,8 @@ fn unreadable(refusal: &Refusal) -> Notice {
 
 #[cfg(test)]
 mod tests {
+    use test_support::wording;
+
     use super::*;
     use crate::ask::assess::{Adopt, Assess};
     use crate::ask::at_once;
@@ -164,6 +166,7 @@ mod tests {
 
     #[test]
     fn an_unreadable_plan_is_told_of_beside_a_link_and_is_not_taken_for_the_example() {
+        let _wording = wording::snapshot!();
         let unreadable = || Refusal {
             cause: "The text ends too early.".to_owned(),
             action: "Save it as a file.".to_owned(),
@@ -171,7 +174,7 @@ mod tests {
         for link in [None, Some(Ok(mine())), Some(Err(unreadable()))] {
             let model = begin(Some(Err(unreadable())), link.clone());
             let told = &model.notices[0];
-            assert!(told.text.contains("cannot be read"), "{told:?}");
+            wording::record(&told.text);
             assert_eq!(told.offer, Some(Offer::Versions));
             assert_eq!(model.own_plan(), None, "{link:?}");
             let edit = Edit::Text(Field::Name, "changed".to_owned());
@@ -299,12 +302,13 @@ mod tests {
 
     #[test]
     fn a_plan_that_workers_fail_to_answer_is_told_of_for_as_long_as_it_is_there() {
+        let _wording = wording::snapshot!();
         let edit = Action::Edit(Edit::Text(Field::Name, "heavy".to_owned()));
         let model = Rc::new(begin(None, None)).reduce(edit);
         let plan = model.plan().clone();
         let model = model.reduce(Action::GaveUp(plan.clone()));
         assert!(model.age() == Age::GivenUp && model.answers().is_some());
-        assert!(model.notices[0].text.contains("could not be calculated"));
+        wording::record(&model.notices[0].text);
         let model = model.reduce(Action::Undo);
         assert!(model.age() == Age::Current && model.notices.is_empty());
         let model = model.reduce(Action::GaveUp(plan.clone()));
@@ -318,14 +322,15 @@ mod tests {
 
     #[test]
     fn the_planned_placement_is_written_into_the_plan() {
+        let _wording = wording::snapshot!();
         let hosts = at_once(Adopt, &example::plan()).expect("a placement");
         let model = after(begin(None, None), [Action::Edit(Edit::Place(hosts))]);
         for vm in &model.plan().vms {
             assert!((0..vm.count).all(|member| vm.current_host(member).is_some()));
         }
         let answers = model.answers().expect("no errors");
-        assert_eq!(answers.basis, "The placement of today.");
-        assert_eq!(answers.verdict.headline, "Survives any 1 of 12 hosts.");
+        wording::record(&answers.basis);
+        wording::check(&answers.verdict.headline, &["12"]);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use headroom::format::import::{Opened, leaves_rows_out};
 use headroom::model::{HostState, Power, Priority};
 
 use test_support::inventories::{choosing, lines, opened};
+use test_support::wording;
 
 #[track_caller]
 fn is_whole(opened: &Opened) {
@@ -185,6 +186,7 @@ fn proxmox_datacenter_manager_has_a_cluster_for_each_remote() {
 
 #[test]
 fn groups_of_prism_central_are_lists() {
+    let _wording = wording::snapshot!();
     let field = |(name, value): &(&str, &str)| {
         format!(r#"{{"name":"{name}","values":[{{"time":1,"values":["{value}"]}}]}}"#)
     };
@@ -218,9 +220,5 @@ fn groups_of_prism_central_are_lists() {
     );
     // The other pages are missing.
     let page = opened(&[("groups.json", &answer(40))], "");
-    assert!(
-        page.problems
-            .iter()
-            .any(|one| one.cause.contains("38 entries are missing"))
-    );
+    wording::check_problem(&page.problems, 3427, &["38"]);
 }

@@ -4,6 +4,7 @@ use headroom::format::import::{Opened, leaves_rows_out};
 use headroom::model::HostState;
 
 use test_support::inventories::{codes, lines, opened};
+use test_support::wording;
 
 const HOSTS: &str = "Name,ConnectionState,PowerState,NumCpu,CpuTotalMhz,MemoryTotalGB,Parent\n\
                      k1,Connected,PoweredOn,24,60000,192,Prod\nk2,Connected,PoweredOn,24,60000,192,Prod\n";
@@ -68,15 +69,11 @@ fn possible_owners_of_a_failover_cluster_are_read() {
 /// Two exports of one vCenter from different days have the same VMs, of which some have moved or grown.
 #[test]
 fn a_vm_of_two_exports_is_one() {
+    let _wording = wording::snapshot!();
     let later = VMS.replace("64,k1", "96,k2");
     let found = opened(&[("a.csv", HOSTS), ("b.csv", VMS), ("c.csv", &later)], "");
     assert!(lines(&found.plan).contains("ora 96 GiB 4 vCPU on k2\nweb 8 GiB 2 vCPU on k2\n"));
-    assert!(
-        found
-            .problems
-            .iter()
-            .any(|one| one.cause.contains("do not agree about ora"))
-    );
+    wording::check_problem(&found.problems, 3205, &["ora"]);
 }
 
 #[test]

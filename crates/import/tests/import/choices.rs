@@ -1,11 +1,14 @@
 //! What a person chooses about an inventory, what is shown before, and that anything ends.
 
+use std::sync::LazyLock;
+
 use headroom::format::import::{Options, preview};
 
 use test_support::inventories::{
     TOGETHER, V_HOST, V_INFO, choosing, codes, lines, opened, sources,
 };
 use test_support::tables::tables;
+use test_support::wording;
 
 #[test]
 fn choices_pick_clusters_and_leave_out_what_is_not_wanted() {
@@ -99,6 +102,7 @@ fn vms_of_one_size_become_a_workload_without_names() {
 
 #[test]
 fn vcenter_s_own_slots_are_kept() {
+    let _wording = wording::snapshot!();
     let cluster = r#"{"Name":"C1","HAEnabled":true,"HAFailoverLevel":1,"HATotalSlots":70,"HAUsedSlots":40,"HASlotCpuMHz":500,"HASlotMemoryMb":2048}"#;
     let files = [("i", V_INFO), ("h", V_HOST), ("c", cluster)];
     let form = choosing(&files, "C1", "");
@@ -108,24 +112,20 @@ fn vcenter_s_own_slots_are_kept() {
         .iter()
         .find(|problem| problem.code.0 == 3414)
         .unwrap();
-    assert_eq!(
-        said.cause,
-        "vCenter says of cluster C1: failover level 1, 70 slots of 2 GiB and 500 MHz, 40 used."
-    );
+    wording::check(&said.cause, &["C1", "70", "2 GiB", "500 MHz", "40"]);
     let sources = sources(&files).unwrap();
     let shown = preview(&sources, &Options::from_form(&form), None);
     let tables = tables(&shown.outcome);
     let table = tables.first().unwrap();
     let row: Vec<String> = table.rows.first().unwrap().texts();
     assert_eq!(row[0], "C1");
-    assert!(
-        row[1].contains("70 slots") && row[2].contains("failover level"),
-        "{row:?}"
-    );
+    wording::check(&row[1], &["70"]);
+    wording::record(&row[2]);
 }
 
 #[test]
 fn any_table_is_read_once_a_person_says_what_its_columns_hold() {
+    let _wording = wording::snapshot!();
     let text = "Maschine;Arbeitsspeicher (GB);Kerne\nalpha;1,5;2\nbeta;4;1\n";
     let sources = sources(&[("liste.csv", text)]).unwrap();
     let shown = preview(&sources, &Options::default(), None);
@@ -146,13 +146,7 @@ fn any_table_is_read_once_a_person_says_what_its_columns_hold() {
         lines(&opened.plan),
         "alpha 1.5 GiB 2 vCPU\nbeta 4 GiB 1 vCPU\n"
     );
-    assert!(
-        shown
-            .outcome
-            .headline
-            .starts_with("Nothing would be imported."),
-        "{shown:?}"
-    );
+    wording::record(&shown.outcome.headline);
 }
 
 #[test]
@@ -177,6 +171,7 @@ fn rows_without_titles_are_all_read() {
 
 #[test]
 fn a_preview_says_what_would_be_imported_and_why_not_all() {
+    let _wording = wording::snapshot!();
     let sources = sources(&[("i", V_INFO), ("h", V_HOST)]).unwrap();
     let shown = preview(&sources, &Options::from_form(TOGETHER), None);
     let legends: Vec<&str> = shown
@@ -185,23 +180,23 @@ fn a_preview_says_what_would_be_imported_and_why_not_all() {
         .map(|group| group.legend.as_str())
         .collect();
     // A VM runs on a host that no list has: it is offered by name.
-    assert_eq!(legends, ["Cluster", "What comes along", "Hosts", "Plan"]);
+    assert_eq!(legends.len(), 4);
+    wording::record(&legends.join("\n"));
     let clusters = shown.controls.first().unwrap();
     let labels: Vec<&str> = clusters
         .inputs
         .iter()
         .map(|input| input.label.as_str())
         .collect();
-    let together = "All together, as if they were one cluster";
-    assert_eq!(labels, ["C1: 2 hosts, 3 VMs", "C2: 1 host, 1 VM", together]);
-    assert_eq!(
-        shown.outcome.headline,
-        "The plan will have 3 hosts with 1,536 GiB of memory, and 4 VMs, 3 of them running."
-    );
+    assert_eq!(labels.len(), 3);
+    assert_eq!(labels[..2], ["C1: 2 hosts, 3 VMs", "C2: 1 host, 1 VM"]);
+    wording::record(labels[2]);
+    wording::check(&shown.outcome.headline, &["3", "1,536 GiB", "4"]);
 }
 
 #[test]
 fn a_half_that_is_not_in_the_files_stays_and_that_is_said() {
+    let _wording = wording::snapshot!();
     let mut present = headroom::model::Plan::empty("mine", headroom::model::PlatformId::Vsphere7);
     present.hosts.push(headroom::model::HostGroup::new(
         "esx1",
@@ -211,8 +206,7 @@ fn a_half_that_is_not_in_the_files_stays_and_that_is_said() {
     let sources = sources(&[("i", V_INFO)]).unwrap();
     let together = Options::from_form(TOGETHER);
     let shown = preview(&sources, &together, Some(&present));
-    let note = "The hosts are those of the present plan, since the inventory has only VMs.";
-    assert!(format!("{:?}", shown.outcome.blocks).contains(note));
+    wording::record_advice(&shown.outcome);
     let opened = headroom::format::import::open(&sources, &together, Some(&present));
     let plan = opened.unwrap().plan;
     assert_eq!(
@@ -321,7 +315,7 @@ mod anything {
             let opened = open(&sources, &options, None);
             assert_eq!(
                 opened.is_err(),
-                shown.outcome.headline.starts_with("Nothing would be")
+                shown.outcome.headline.starts_with(&*super::REFUSAL)
             );
         }
     }
@@ -384,3 +378,13 @@ mod anything {
         }
     }
 }
+
+/// The text that precedes the cause in the headline of a preview that imports nothing.
+static REFUSAL: LazyLock<String> = LazyLock::new(|| {
+    let empty = sources(&[("list", "VM,Memory (GiB),vCPUs\n")]).unwrap();
+    let cause = headroom::format::import::open(&empty, &Options::default(), None)
+        .unwrap_err()
+        .cause;
+    let headline = preview(&empty, &Options::default(), None).outcome.headline;
+    headline.split_once(&cause).unwrap().0.to_owned()
+});

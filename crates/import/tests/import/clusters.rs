@@ -7,6 +7,7 @@ use headroom::format::import::{
 use test_support::inventories::{
     TOGETHER, V_HOST, V_INFO, choosing, codes, lines, opened, sources,
 };
+use test_support::wording;
 
 /// Two groups, a third without nodes; `far` has a secondary that is in no group of its own.
 const GANETI: &str = "one|u1|preferred||\ntwo|u2|last_resort||\nempty|u3|unallocable||\n\n\
@@ -28,7 +29,7 @@ fn labels(shown: &Preview) -> Vec<(String, bool)> {
     });
     let mut labels: Vec<(String, bool)> = labels.collect();
     if let Some((last, _)) = labels.pop() {
-        assert_eq!(last, "All together, as if they were one cluster");
+        wording::record(&last);
     }
     labels
 }
@@ -55,6 +56,7 @@ fn plans(files: &[(&str, &str)]) -> Vec<(String, String)> {
 
 #[test]
 fn node_groups_of_ganeti_are_clusters() {
+    let _wording = wording::snapshot!();
     let files = [("cluster.data", GANETI)];
     let sources = sources(&files).unwrap();
     let (one, two) = ("one: 2 hosts, 2 VMs", "two: 1 host, 1 VM");
@@ -63,7 +65,7 @@ fn node_groups_of_ganeti_are_clusters() {
     assert_eq!(undecided.code.to_string(), "E3410");
     let whole = opened(&files, TOGETHER);
     assert_eq!(codes(&whole), ["E3313", "E3308", "E3314"]);
-    assert_eq!(whole.plan.name, "Ganeti cluster");
+    wording::record(&whole.plan.name);
     assert_eq!(whole.plan.vms[1].possible_owners, ["a", "b"]);
 
     let form = choosing(&files, "one", "stopped=on");
@@ -73,7 +75,7 @@ fn node_groups_of_ganeti_are_clusters() {
         "a 8 GiB 4 cores 2.5 GHz\nb 8 GiB 4 cores 2.5 GHz\nd 1 GiB 1 vCPU on a\ne 1 GiB 1 vCPU on a\n"
     );
     assert_eq!(codes(&first), [""; 0], "what is said is about the group");
-    assert_eq!(first.plan.name, "Ganeti group one");
+    wording::record(&first.plan.name);
     assert!(first.plan.vms[1].possible_owners.is_empty());
     let shown = preview(&sources, &Options::from_form(&form), None);
     let chosen = [(one.to_owned(), true), (two.to_owned(), false)];
@@ -92,11 +94,10 @@ fn node_groups_of_ganeti_are_clusters() {
 
 #[test]
 fn two_ganeti_clusters_are_not_joined() {
+    let _wording = wording::snapshot!();
     let refused = sources(&[("a", GANETI), ("b", GANETI)]).unwrap_err();
-    assert!(
-        refused.cause.contains("Two of the files are Ganeti"),
-        "{refused}"
-    );
+    assert_eq!(refused.code.0, 3201);
+    wording::record(&refused.cause);
 }
 
 fn resources(node: &str, vm: &str) -> String {
@@ -109,6 +110,7 @@ fn resources(node: &str, vm: &str) -> String {
 /// `/cluster/resources` does not say which cluster it is.
 #[test]
 fn each_file_of_proxmox_is_a_cluster_when_there_are_several() {
+    let _wording = wording::snapshot!();
     let (a, b) = (resources("pve1", "x"), resources("pve1", "y"));
     let files = [("berlin.json", a.as_str()), ("bonn.json", b.as_str())];
     assert_eq!(
@@ -140,6 +142,7 @@ fn each_file_of_proxmox_is_a_cluster_when_there_are_several() {
 
 #[test]
 fn hosts_of_govc_are_in_the_cluster_that_they_refer_to() {
+    let _wording = wording::snapshot!();
     let host = |name: &str, parent: &str| {
         format!(
             r#"{{"self":{{"value":"{name}"}},"name":"{name}","parent":{{"type":"ClusterComputeResource","value":"{parent}"}},"summary":{{"config":{{"name":"{name}"}},"hardware":{{"memorySize":68719476736,"numCpuCores":8}}}}}}"#
@@ -158,12 +161,14 @@ fn hosts_of_govc_are_in_the_cluster_that_they_refer_to() {
 
 #[test]
 fn clusters_of_rvtools_are_those_of_its_rows() {
+    let _wording = wording::snapshot!();
     let names = offered(&[("i", V_INFO), ("h", V_HOST)]);
     assert_eq!(names, ["C1: 2 hosts, 3 VMs", "C2: 1 host, 1 VM"]);
 }
 
 #[test]
 fn a_vm_runs_on_the_host_of_its_own_cluster() {
+    let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GiB),Cores,Cluster\nn1,64,8,A\nn2,64,8,A\nn1,64,8,B\n";
     let vms = "VM,Memory (GiB),vCPUs,Host,Cluster\na,1,1,n1,A\nb,1,1,n1,B\nc,1,1,N1.example.org,B\nd,1,1,n1,\ne,1,1,n2,B\n";
     let files = [("h", hosts), ("v", vms)];
@@ -185,10 +190,7 @@ fn a_vm_runs_on_the_host_of_its_own_cluster() {
         .iter()
         .find(|one| one.code.0 == 3413)
         .unwrap();
-    assert_eq!(
-        said.cause,
-        "1 VM runs on a host that is listed more than once: n1, first in row 5."
-    );
+    wording::check(&said.cause, &["n1", "5"]);
 }
 
 /// Hosts and VMs of two lists in one text.
@@ -198,24 +200,18 @@ fn lists(hosts: &str, vms: &str) -> String {
 
 #[test]
 fn several_clusters_are_never_one_plan_unless_that_is_asked_for() {
+    let _wording = wording::snapshot!();
     let text = lists(
         "Host,Memory (GiB),Cores,Cluster\na1,64,8,A\na2,64,8,A\nb1,64,8,B\n",
         "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\nw,4,2,b1,B\n",
     );
     let refused = detect_and_open_text(&text, None).unwrap_err();
     assert_eq!(refused.code.to_string(), "E3410");
-    assert_eq!(
-        refused.cause,
-        "The inventory has 2 clusters, and VMs restart within their own only: \
-         A: 2 hosts, 1 VM; B: 1 host, 1 VM."
-    );
+    wording::check(&refused.cause, &["2"]);
     let files = [("list.csv", text.as_str())];
     let shown = preview(&sources(&files).unwrap(), &Options::default(), None);
     let headline = shown.outcome.headline;
-    assert!(
-        headline.contains("The inventory has 2 clusters"),
-        "{headline}"
-    );
+    wording::check(&headline, &["2"]);
     // A key of another inventory chooses nothing.
     let other = Options::from_form("form=1&cluster=0123456789abcdef");
     let refused = open(&sources(&files).unwrap(), &other, None).unwrap_err();
@@ -223,7 +219,7 @@ fn several_clusters_are_never_one_plan_unless_that_is_asked_for() {
     let together = opened(&files, TOGETHER);
     assert_eq!(codes(&together), ["E3410"]);
     let said = together.problems.iter().find(|one| one.code.0 == 3410);
-    assert!(said.unwrap().cause.contains("as if they were one: A, B."));
+    wording::check(&said.unwrap().cause, &["A", "B"]);
     assert_eq!(together.plan.hosts.len(), 3);
     let expected = [
         (
@@ -292,6 +288,7 @@ fn clusters_of_one_name_in_two_datacenters_are_two() {
 /// A list of VMs may say less about a cluster than the list of its hosts.
 #[test]
 fn a_row_that_tells_less_is_about_the_cluster_that_fits() {
+    let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GiB),Cores,Cluster,Datacenter\n\
          a1,64,8,A,x\nb1,64,8,B,x\nb2,64,8,B,y\n";
     let vms = "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\nw,4,2,b2,B\nu,4,2,,B\n";
@@ -316,21 +313,22 @@ fn a_row_that_tells_less_is_about_the_cluster_that_fits() {
 
 #[test]
 fn hosts_that_stand_alone_are_clusters_of_one_host() {
+    let _wording = wording::snapshot!();
     let hosts = "Host,Cluster,Cores per CPU,# Cores,# Memory\n\
          h1,C,8,16,65536\nh2,C,8,16,65536\nlab1,,8,16,65536\nlab2,,8,16,65536\n";
     let vms = "VM,Powerstate,Template,CPUs,Memory,Cluster,Host\n\
          a,poweredOn,False,2,4096,C,h1\nb,poweredOn,False,2,4096,,lab1\n\
          lost,poweredOn,False,2,4096,,gone\n";
     let files = [("h", hosts), ("v", vms)];
-    assert_eq!(
-        offered(&files),
-        [
-            "C: 2 hosts, 1 VM",
-            "host lab1: 1 host, 1 VM",
-            "host lab2: 1 host, 0 VMs",
-            "no cluster: 0 hosts, 1 VM"
-        ]
-    );
+    let clusters = offered(&files);
+    assert_eq!(clusters.len(), 4);
+    for (label, values) in
+        clusters
+            .iter()
+            .zip([["C", "2"], ["lab1", "1"], ["lab2", "0"], ["0", "1"]])
+    {
+        wording::check(label, &values);
+    }
     // A tool that has the column and leaves it empty says the same of all.
     let alone = "Host,Cluster,Cores per CPU,# Cores,# Memory\nx,,8,16,65536\ny,,8,16,65536\n";
     assert_eq!(offered(&[("h", alone)]).len(), 2);
@@ -356,6 +354,7 @@ fn a_vm_without_a_known_place_is_in_the_only_cluster_that_has_hosts() {
 /// What the cmdlets of one failover cluster say is in one file.
 #[test]
 fn files_of_several_failover_clusters_are_several_clusters() {
+    let _wording = wording::snapshot!();
     let file = |node: &str, vm: &str| {
         format!(
             r#"{{"Get-VM":[{{"Name":"{vm}","State":2,"ProcessorCount":2,"MemoryAssigned":4294967296,"MemoryStartup":4294967296,"ComputerName":"{node}"}}],
@@ -440,6 +439,7 @@ fn hosts_of_two_vcenters_are_not_confused() {
 /// Hosts of Xen Orchestra say the number of their pool; the pool says its name.
 #[test]
 fn a_list_of_clusters_says_what_they_are_called() {
+    let _wording = wording::snapshot!();
     let pool = |id: &str, name: &str| {
         format!(r#"{{"type":"pool","id":"{id}","name_label":"{name}","master":"x"}}"#)
     };

@@ -9,6 +9,7 @@ use headroom::base::problem::{Place, Problem};
 use headroom::format::import::{Kind, Opened, ganeti};
 use headroom::model::{HostState, Power, VmGroup};
 use headroom::units::{CpuRatio, Memory};
+use test_support::wording;
 
 /// One group, nodes and instances as given, no cluster tags.
 fn cluster(nodes: &[&str], instances: &[&str]) -> String {
@@ -150,6 +151,7 @@ fn memory_that_nobody_accounts_for_is_the_nodes_own() {
 /// A node with 1024 of memory and 95367 of disk, none of it free and no instance.
 #[test]
 fn missing_resources_are_a_warning_that_names_the_node() {
+    let _wording = wording::snapshot!();
     let opened = open(&cluster(
         &[
             "node1|1024|0|1024|95367|95367|4|N|uuid-1|1",
@@ -160,10 +162,7 @@ fn missing_resources_are_a_warning_that_names_the_node() {
     assert_eq!(codes(&opened.problems), ["E3305"]);
     let cause = &opened.problems[0].cause;
     assert!(cause.contains("node2"), "{cause}");
-    assert!(
-        cause.contains("1 GiB of memory and 93.1 GiB of disk"),
-        "{cause}"
-    );
+    wording::check(&cause, &["1 GiB", "93.1 GiB"]);
     assert_eq!(opened.plan.hosts[1].reserve, Some(Memory::from_gib(1)));
 }
 
@@ -307,54 +306,41 @@ fn instances_that_do_not_count_in_ganeti_do_not_count_here() {
 }
 
 #[track_caller]
-fn refused(nodes: &[&str], instances: &[&str], code: &str, row: usize, cause: &[&str]) {
+fn refused(nodes: &[&str], instances: &[&str], code: &str, row: usize, values: &[&str]) {
     let problem = ganeti::open(&cluster(nodes, instances)).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
     assert_eq!(problem.place, Place::Row(row), "{problem}");
-    for words in cause {
-        assert!(problem.cause.contains(words), "{problem}");
-    }
+    wording::check(&problem.cause, values);
 }
 
 #[test]
 fn each_inconsistent_text_has_its_own_sentence() {
+    let _wording = wording::snapshot!();
     let node = "a|4096|0|4096|200|200|4|N|uuid-1|1";
     let lost = "new-0|128|1024|1|running|Y|no-such-node||plain|";
     refused(&[node], &[lost], "E3302", 5, &["new-0", "no-such-node"]);
     let secondary = "i|128|1024|1|running|Y|a|z|drbd|";
-    refused(&[node], &[secondary], "E3302", 5, &["node z"]);
+    refused(&[node], &[secondary], "E3302", 5, &["z"]);
     let same = "i|128|1024|1|running|Y|a|a|drbd|";
-    refused(
-        &[node],
-        &[same],
-        "E3303",
-        5,
-        &["both its primary and its secondary"],
-    );
-    refused(&["a|1|0|1|1|1|4|N|u9"], &[], "E3304", 3, &["group u9"]);
-    refused(&[node, node], &[], "E3205", 4, &["Two nodes"]);
-    refused(&["a|1|0|1|1|1|4|N"], &[], "E3301", 3, &["8 fields"]);
-    refused(
-        &["a|x|0|1|1|1|4|N|u"],
-        &[],
-        "E3301",
-        3,
-        &["“x” is not a total memory"],
-    );
-    refused(&["a|1|0|-5|1|1|4|N|u"], &[], "E3301", 3, &["“-5”"]);
+    refused(&[node], &[same], "E3303", 5, &["i"]);
+    refused(&["a|1|0|1|1|1|4|N|u9"], &[], "E3304", 3, &["u9"]);
+    refused(&[node, node], &[], "E3205", 4, &["a"]);
+    refused(&["a|1|0|1|1|1|4|N"], &[], "E3301", 3, &["8"]);
+    refused(&["a|x|0|1|1|1|4|N|u"], &[], "E3301", 3, &["x"]);
+    refused(&["a|1|0|-5|1|1|4|N|u"], &[], "E3301", 3, &["-5"]);
     refused(
         &[node],
         &["i|1|1|1|RUNNING|Y|a||ext|"],
         "E3301",
         5,
-        &["status"],
+        &["RUNNING"],
     );
     refused(
         &[node],
         &["i|1|1|1|running|Y|a||zfs|"],
         "E3301",
         5,
-        &["disk template"],
+        &["zfs"],
     );
 }
 

@@ -3,6 +3,7 @@
 use headroom::format::import::{Content, File, Gathered, Options, gather, open, preview};
 
 use test_support::inventories::{TOGETHER, V_HOST, V_INFO, codes, lines, opened, sources};
+use test_support::wording;
 
 /// What becomes of a list of VMs, and the codes of what is said about it.
 #[track_caller]
@@ -19,26 +20,18 @@ fn check(text: &str, expect: &[&str], said: &[&str]) {
 }
 
 #[track_caller]
-fn refused(text: &str, code: &str, cause: &str) {
+fn refused(text: &str, code: &str, values: &[&str]) {
     let problem = sources(&[("list", text)]).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
-    assert!(problem.cause.contains(cause), "{problem}");
+    wording::check(&problem.cause, values);
 }
 
-/// What is said where nothing can be imported.
+/// The preview of a text from which nothing can be imported.
 fn said_without_plan(text: &str) -> String {
-    let shown = preview(
-        &sources(&[("list", text)]).unwrap(),
-        &Options::default(),
-        None,
-    );
-    assert!(
-        shown
-            .outcome
-            .headline
-            .starts_with("Nothing would be imported."),
-        "{shown:?}"
-    );
+    let sources = sources(&[("list", text)]).unwrap();
+    assert!(headroom::format::import::open(&sources, &Options::default(), None).is_err());
+    let shown = preview(&sources, &Options::default(), None);
+    wording::record_advice(&shown.outcome);
     format!("{:?}", shown.outcome.blocks)
 }
 
@@ -132,11 +125,12 @@ fn rows_that_are_longer_than_their_titles_are_said() {
 
 #[test]
 fn a_header_that_comes_again_is_no_vm() {
+    let _wording = wording::snapshot!();
     let text = "VM,Memory (GiB),vCPUs\na,1,2\nVM,Memory (GiB),vCPUs\nb,1,2\n";
     check(text, &["a 1 GiB 2 vCPU", "b 1 GiB 2 vCPU"], &["E3409"]);
     let text = "VM,Memory (GiB),vCPUs\na,1,2\n\nVM,Memory (MiB),vCPUs\nb,2048,2\n";
     check(text, &["a 1 GiB 2 vCPU", "b 2 GiB 2 vCPU"], &[]);
-    assert!(said_without_plan("VM,Memory (GiB),vCPUs\n").contains("list"));
+    said_without_plan("VM,Memory (GiB),vCPUs\n");
 }
 
 #[test]
@@ -169,11 +163,8 @@ fn line_ends_and_encodings_may_be_any() {
 
 #[test]
 fn quotes_end_or_the_line_is_named() {
-    refused(
-        "VM,Memory (GiB),vCPUs\na,\"1,2\nb,1,2\n",
-        "E3401",
-        "on line 2",
-    );
+    let _wording = wording::snapshot!();
+    refused("VM,Memory (GiB),vCPUs\na,\"1,2\nb,1,2\n", "E3401", &["2"]);
     check(
         "VM,Memory (GiB),vCPUs\na\"b,1,2\n",
         &["a\"b 1 GiB 2 vCPU"],
@@ -183,19 +174,14 @@ fn quotes_end_or_the_line_is_named() {
 
 #[test]
 fn what_is_listed_twice_counts_once() {
+    let _wording = wording::snapshot!();
     let once = opened(&[("i", V_INFO), ("h", V_HOST)], TOGETHER);
     let twice = opened(
         &[("i", V_INFO), ("h", V_HOST), ("j", V_INFO), ("k", V_HOST)],
         TOGETHER,
     );
     assert_eq!(lines(&twice.plan), lines(&once.plan));
-    let said: Vec<&str> = twice
-        .problems
-        .iter()
-        .map(|one| one.cause.as_str())
-        .collect();
-    let repeated = "9 rows say the same about the same VM or host as one before and are left out.";
-    assert!(said.contains(&repeated), "{said:?}");
+    wording::check_problem(&twice.problems, 3409, &["9"]);
     // The same name with other figures is another VM, and said.
     let other = "web,poweredOn,False,False,4,8192,12,99999,me,high,C1,esx1,vm-99\n";
     let text = format!("{V_INFO}{other}");
@@ -206,13 +192,10 @@ fn what_is_listed_twice_counts_once() {
 
 #[test]
 fn rows_about_what_no_list_has_are_said() {
+    let _wording = wording::snapshot!();
     let v_cpu = "VM,Sockets,Cores p/s,Reservation,VM ID\nweb,1,2,500,vm-1\ngone,1,2,500,vm-77\n";
     let found = opened(&[("i", V_INFO), ("h", V_HOST), ("c", v_cpu)], TOGETHER);
-    let said = found.problems.iter().map(|one| one.cause.as_str());
-    assert!(
-        said.into_iter()
-            .any(|said| said == "1 row is about VMs that no list has, and left out.")
-    );
+    wording::check_problem(&found.problems, 3409, &[]);
     let vms = "Name,ProcessorCount,MemoryStartup,State\na,2,4294967296,Running\n";
     let groups = "Name,OwnerNode,State,Priority,AntiAffinityClassNames\na,h,Online,2000,System.Collections.Specialized.StringCollection\nCluster Group,h,Online,2000,\n";
     let found = opened(&[("v", vms), ("g", groups)], "");
@@ -221,44 +204,43 @@ fn rows_about_what_no_list_has_are_said() {
 
 #[test]
 fn json_that_is_cut_off_or_too_long_is_told_apart_from_other_json() {
+    let _wording = wording::snapshot!();
     refused(
         r#"[{"Name":"a","ProcessorCount":2},{"Name":"b","Proc"#,
         "E3201",
-        "damaged or incomplete",
+        &[],
     );
-    refused("[1,2]", "E3201", "a JSON list");
+    refused("[1,2]", "E3201", &[]);
     let row = r#"{"Name":"a","ProcessorCount":2,"MemoryStartup":4294967296,"State":2}"#;
     let many = vec![row; 250_002].join(",");
-    refused(&format!("[{many}]"), "E3203", "more than 250000 rows");
-    refused(
-        &format!(r#"{{"Get-VM":[{many}]}}"#),
-        "E3203",
-        "more than 250000 rows",
-    );
+    refused(&format!("[{many}]"), "E3203", &["250000"]);
+    refused(&format!(r#"{{"Get-VM":[{many}]}}"#), "E3203", &["250000"]);
     let domains: String = (0..250_010)
         .map(|vm| format!("Name: v{vm}\nCPU(s): 1\nMax memory: 1024 KiB\nUsed memory: 1024 KiB\n"))
         .collect();
-    refused(&domains, "E3203", "more than 250000 rows");
+    refused(&domains, "E3203", &["250000"]);
 }
 
 #[test]
 fn where_nothing_can_be_imported_each_row_says_why() {
+    let _wording = wording::snapshot!();
     let text = r#"[{"Name":"a","ProcessorCount":-2,"MemoryStartup":4294967296,"State":2},
         {"Name":"c","ProcessorCount":2,"MemoryStartup":-5,"State":2},
         {"Name":"e","ProcessorCount":2,"MemoryStartup":4294967296,"State":99}]"#;
     let said = said_without_plan(text);
-    for part in ["“-2” is not a whole number", "“-5", "“99” is not known"] {
+    for part in ["-2", "-5", "99"] {
         assert!(said.contains(part), "{part}: {said}");
     }
 }
 
 #[test]
 fn amounts_of_ganeti_are_checked() {
+    let _wording = wording::snapshot!();
     for cell in ["-1", "NaN", "inf", "", "1e300"] {
         refused(
             &format!("g|u|preferred||\n\nn|{cell}|0|0|0|0|4|N|u\n\n\n"),
             "E3301",
-            "is not a total memory",
+            &[],
         );
     }
 }

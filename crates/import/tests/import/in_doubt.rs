@@ -6,6 +6,7 @@ use headroom::model::HostState;
 use headroom::units::Memory;
 
 use test_support::inventories::{codes, opened};
+use test_support::wording;
 
 const VMS: &str = "\nVM,vCPU,RAM (GB),Host\nmail,4,64,k1\nweb,2,64,k2\n";
 
@@ -106,6 +107,7 @@ fn hosts_that_run_nothing_in_a_list_of_their_own_may_not_be_there() {
 
 #[test]
 fn what_divides_hosts_may_be_their_cluster() {
+    let _wording = wording::snapshot!();
     let text = "Host,Cores,RAM (GB),Umgebung\nk1,24,192,Produktion\nk2,24,192,Produktion\n\
                 k3,24,192,Test\nk4,24,192,Test\n";
     is_questioned(&format!("{text}{VMS}"), "E3429");
@@ -122,8 +124,8 @@ fn what_divides_hosts_may_be_their_cluster() {
         &headroom::format::import::Options::default(),
         None,
     );
-    let cause = found.map(|found| codes(&found)).unwrap_err().cause;
-    assert!(cause.contains("2 clusters"), "{cause}");
+    let refused = found.map(|found| codes(&found)).unwrap_err();
+    wording::check_problem(&[refused], 3410, &["2"]);
 }
 
 #[test]

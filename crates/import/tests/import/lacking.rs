@@ -5,6 +5,7 @@ use headroom::format::import::{Opened, detect_and_open_text, leaves_rows_out};
 use headroom::model::PlatformId;
 
 use test_support::inventories::{codes, lines, opened, sources};
+use test_support::wording;
 
 /// Whether what is proved of it is proved of a part of the cluster only.
 fn is_part(opened: &Opened) -> bool {
@@ -16,6 +17,7 @@ const HYPERVISORS: &str = r#"[{"ID":1,"Hypervisor Hostname":"n1","State":"up","v
 
 #[test]
 fn servers_of_openstack_are_as_large_as_their_flavor() {
+    let _wording = wording::snapshot!();
     let command_line = r#"[{"ID":"a","Name":"a","Status":"ACTIVE","Networks":"x","Flavor Name":"big","Flavor ID":"f1","Host":"n1"},
         {"ID":"b","Name":"b","Status":"SHUTOFF","Networks":"x","Flavor Name":"small","Flavor ID":"f2","Host":"n2"}]"#;
     let interface = r#"{"servers":[{"id":"a","name":"a","status":"ACTIVE","addresses":{"x":[{"addr":"1"}]},"flavor":{"id":"f1"},"OS-EXT-SRV-ATTR:host":"n1"},
@@ -35,10 +37,7 @@ fn servers_of_openstack_are_as_large_as_their_flavor() {
         let sources = sources(&[("h", HYPERVISORS), ("s", servers)]).unwrap();
         let alone = headroom::format::import::open(&sources, &Default::default(), None);
         let problem = alone.unwrap_err();
-        assert!(
-            problem.action.contains("openstack flavor list"),
-            "{problem}"
-        );
+        wording::check(&problem.action, &["openstack flavor list"]);
     }
     let only_one = r#"[{"ID":"f1","Name":"big","RAM":8192,"Ephemeral":0,"VCPUs":4}]"#;
     let files = [("f", only_one), ("h", HYPERVISORS), ("s", command_line)];

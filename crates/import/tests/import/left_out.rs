@@ -5,6 +5,7 @@ use headroom::format::import::{Opened, Options, detect_and_open_text, preview};
 use headroom::model::PlatformId;
 
 use test_support::inventories::{self, TOGETHER, lines, opened, sources};
+use test_support::wording;
 
 fn open(text: &str) -> Opened {
     detect_and_open_text(text, None).unwrap()
@@ -17,10 +18,8 @@ fn names(opened: &Opened) -> (Vec<&str>, Vec<&str>) {
 }
 
 #[track_caller]
-fn says(opened: &Opened, code: u16, expect: &str) {
-    let mut problems = opened.problems.iter();
-    let said = problems.any(|problem| problem.code.0 == code && problem.cause.contains(expect));
-    assert!(said, "{code} {expect}: {:#?}", opened.problems);
+fn says(opened: &Opened, code: u16, values: &[&str]) {
+    wording::check_problem(&opened.problems, code, values);
 }
 
 #[track_caller]
@@ -33,6 +32,7 @@ const HOSTS: &str = "Server,Cores,RAM (GB)\nalpha,24,192\nbeta,24,192\ngamma,48,
 
 #[test]
 fn rows_of_totals_are_left_out() {
+    let _wording = wording::snapshot!();
     let text = format!(
         "{HOSTS}TOTAL:,96,768\nAverage,32,256\n\n\
          VM,vCPU,RAM (GB),Host\nmail,4,24,alpha\nshop,8,48,beta\nSumme,12,72,\n"
@@ -40,12 +40,8 @@ fn rows_of_totals_are_left_out() {
     let opened = open(&text);
     let expect = (vec!["alpha", "beta", "gamma"], vec!["mail", "shop"]);
     assert_eq!(names(&opened), expect);
-    says(
-        &opened,
-        3409,
-        "2 rows with totals of the others are left out: row 5 (TOTAL:), row 6 (Average)",
-    );
-    says(&opened, 3409, "row 11 (Summe)");
+    says(&opened, 3409, &["2", "5", "6"]);
+    says(&opened, 3409, &["11"]);
 }
 
 #[test]
@@ -58,16 +54,17 @@ fn subtotals_of_parts_of_a_list_are_left_out() {
 
 #[test]
 fn a_vm_whose_name_says_totals_stays_and_is_questioned() {
+    let _wording = wording::snapshot!();
     let opened = open(
         "VM,vCPU,Memory (GB),Host\nmail,4,24,alpha\nshop,8,48,beta\ntotal,4,24,alpha\nsum-db,2,8,beta\n",
     );
     assert_eq!(names(&opened).1, ["mail", "shop", "total", "sum-db"]);
-    says(&opened, 3424, "row 4 (total)");
+    says(&opened, 3424, &["4"]);
     says_nothing_of(&opened, 3409);
     // Without a column that says where it runs only its figures tell.
     let opened = open("VM,vCPU,Memory (GB)\nmail,4,24\nshop,8,48\ntotal,4,24\n");
     assert_eq!(names(&opened).1, ["mail", "shop", "total"]);
-    says(&opened, 3424, "row 4 (total)");
+    says(&opened, 3424, &["4"]);
 }
 
 #[test]
@@ -79,6 +76,7 @@ fn hosts_that_are_alike_are_no_totals_of_each_other() {
 
 #[test]
 fn a_list_of_something_else_below_a_list_is_named() {
+    let _wording = wording::snapshot!();
     let text = format!(
         "{HOSTS}\nVM,vCPU,RAM (GB),Host\nmail,4,24,alpha\n\n\
          LUN,Size,Used,Paths\nlun1,8192,4096,4\nlun2,8192,100,4\n\nPort,VLAN\n1,20\n"
@@ -88,17 +86,14 @@ fn a_list_of_something_else_below_a_list_is_named() {
         names(&opened),
         (vec!["alpha", "beta", "gamma"], vec!["mail"])
     );
-    says(
-        &opened,
-        3422,
-        "row 9: the list with the titles LUN, Size, Used, Paths",
-    );
-    says(&opened, 3422, "it is left out, with 2 rows");
-    says(&opened, 3422, "row 13: the list with the titles Port, VLAN");
+    says(&opened, 3422, &["9", "LUN", "Paths"]);
+    says(&opened, 3422, &["2"]);
+    says(&opened, 3422, &["13", "Port", "VLAN"]);
 }
 
 #[test]
 fn remarks_and_captions_around_lists_are_named() {
+    let _wording = wording::snapshot!();
     let text = format!(
         "Inventory of the east wing, autumn\n{HOSTS}\nGuests\n\
          VM;vCPU;RAM (GB)\n",
@@ -110,9 +105,9 @@ fn remarks_and_captions_around_lists_are_named() {
         names(&opened),
         (vec!["alpha", "beta", "gamma"], vec!["mail"])
     );
-    says(&opened, 3409, "row 1 (Inventory of the east wing)");
-    says(&opened, 3409, "row 7 (Guests)");
-    says(&opened, 3409, "row 12 (Growth expected)");
+    says(&opened, 3409, &["1", "Inventory of the east wing"]);
+    says(&opened, 3409, &["7"]);
+    says(&opened, 3409, &["12"]);
 }
 
 #[test]
@@ -123,15 +118,12 @@ fn a_caption_does_not_settle_the_separator() {
 
 #[test]
 fn titles_that_are_repeated_are_no_rows() {
+    let _wording = wording::snapshot!();
     let opened = open(
         "Host,Cores,Memory (GB)\nh1,16,64\nHost,Cores,Memory (GB)\nh2,16,64\n\nHost,Cores,Memory (GB)\nh3,16,64\n",
     );
     assert_eq!(names(&opened).0, ["h1", "h2", "h3"]);
-    says(
-        &opened,
-        3409,
-        "row 3 (the titles again), row 6 (the titles again)",
-    );
+    says(&opened, 3409, &["3", "6"]);
 }
 
 #[test]
@@ -149,6 +141,7 @@ fn a_blank_row_within_a_list_ends_nothing() {
 
 #[test]
 fn old_exports_in_one_file_are_told_apart() {
+    let _wording = wording::snapshot!();
     let opened = open(
         "vInfoVMName,vInfoPowerstate,vInfoTemplate,vInfoCPUs,vInfoMemory,vInfoHost\n\
          a,poweredOn,False,2,4096,e1\n\n\
@@ -158,7 +151,7 @@ fn old_exports_in_one_file_are_told_apart() {
     says(
         &opened,
         3422,
-        "vMemoryVMName, vMemorySizeMiB, vMemoryConsumed",
+        &["vMemoryVMName", "vMemorySizeMiB", "vMemoryConsumed"],
     );
 }
 
@@ -189,42 +182,26 @@ const V_HOST: &str = "Host,Cluster,# CPU,Cores per CPU,# Cores,Speed,# Memory,in
 
 #[test]
 fn columns_with_a_meaning_are_named_with_what_is_lost() {
+    let _wording = wording::snapshot!();
     let v_info = "VM,Powerstate,Template,CPUs,Memory,Latency Sensitivity,Connection state,\
          Cluster rule(s),Cluster rule name(s),Host\n\
          a,poweredOn,False,2,4096,high,connected,antiAffinity,apart-a,e1\n\
          b,poweredOn,False,2,4096,normal,orphaned,antiAffinity,apart-a,e2\n\
          c,poweredOn,False,2,4096,normal,connected,,,e2\n";
     let opened = open(&format!("{V_HOST}\n{v_info}"));
-    says(
-        &opened,
-        3418,
-        "2 VMs have rules of DRS that this table does not describe: antiAffinity, apart-a.",
-    );
-    says(
-        &opened,
-        3425,
-        "1 VM has cores and memory of its own (latency sensitivity high)",
-    );
-    says(
-        &opened,
-        3425,
-        "1 row is about a VM that vCenter does not reach; it counts like the others: orphaned.",
-    );
-    says(&opened, 3425, "1 host is in quarantine");
+    says(&opened, 3418, &["2", "antiAffinity", "apart-a"]);
+    says(&opened, 3425, &[]);
+    says(&opened, 3425, &["orphaned"]);
+    says(&opened, 3425, &[]);
     let rules = r#"[{"Name":"apart-a","Enabled":true,"KeepTogether":false,"VMs":["a","b"]}]"#;
     let files = [("h", V_HOST), ("i", v_info), ("r", rules)];
     let opened = inventories::opened(&files, "");
-    let about_rules = |cause: &str| cause.contains("rules of DRS");
-    assert!(
-        !opened
-            .problems
-            .iter()
-            .any(|problem| about_rules(&problem.cause))
-    );
+    assert!(opened.problems.iter().all(|problem| problem.code.0 != 3418));
 }
 
 #[test]
 fn what_ha_does_not_protect_is_not_restarted() {
+    let _wording = wording::snapshot!();
     let v_info = |web: &str| {
         format!(
             "{V_HOST}\nVM,Powerstate,Template,CPUs,Memory,Host,DAS protection\n\
@@ -235,30 +212,23 @@ fn what_ha_does_not_protect_is_not_restarted() {
     let opened = open(&v_info("True"));
     let available = opened.plan.vms.iter().map(|vm| vm.highly_available);
     assert_eq!(available.collect::<Vec<_>>(), [true, false, true]);
-    says(
-        &opened,
-        3415,
-        "1 VM is not protected by HA at this moment (DAS protection) and not restarted: lone.",
-    );
+    says(&opened, 3415, &["lone"]);
     // Where HA protects nothing, it is off: that says nothing about single VMs.
     let opened = open(&v_info("False"));
     assert!(opened.plan.vms.iter().all(|vm| vm.highly_available));
-    says(&opened, 3431, "HA protects no VM");
+    says(&opened, 3431, &[]);
 }
 
 #[test]
 fn second_copies_of_fault_tolerant_vms_are_no_vms() {
+    let _wording = wording::snapshot!();
     let opened = open(&format!(
         "{V_HOST}\nVM,Powerstate,Template,CPUs,Memory,Host,FT State,FT Role\n\
          pay,poweredOn,False,2,4096,e1,running,1\npay,poweredOn,False,2,4096,e2,running,2\n\
          web,poweredOn,False,2,4096,e2,notConfigured,\n"
     ));
     assert_eq!(names(&opened).1, ["pay", "web"]);
-    says(
-        &opened,
-        3427,
-        "1 row is the second copy of a fault-tolerant VM",
-    );
+    says(&opened, 3427, &[]);
 }
 
 #[test]
@@ -293,21 +263,20 @@ fn proxmox_says_memory_in_use_and_all_of_it() {
 
 #[test]
 fn memory_in_use_alone_is_no_size() {
+    let _wording = wording::snapshot!();
     for text in [
         "vmid,name,vcpus,mem\n100,mail,4,2147483648\n",
         "VM,vCPU,Used memory (GB)\nmail,4,2\n",
     ] {
         let refused = detect_and_open_text(text, None).unwrap_err();
         assert_eq!(refused.code.to_string(), "E3403", "{refused}");
-        assert!(
-            refused.cause.contains("memory but that in use"),
-            "{refused}"
-        );
+        wording::record(&refused.cause);
     }
 }
 
 #[test]
 fn what_a_cluster_keeps_free_is_no_host() {
+    let _wording = wording::snapshot!();
     for row in [
         "N+1,48,384",
         "Failover capacity,48,384",
@@ -318,15 +287,11 @@ fn what_a_cluster_keeps_free_is_no_host() {
             "Host,Cores,RAM (GB)\na,24,192\nb,24,192\nc,24,192\n{row}\n"
         ));
         assert_eq!(names(&opened).0, ["a", "b", "c"], "{row}");
-        says(&opened, 3409, "row 5");
+        says(&opened, 3409, &["5"]);
     }
     // Whatever it is called: all but one of the hosts.
     let opened = open("Host,Cores,RAM (GB)\nh1,24,192\nh2,24,192\nh3,24,192\nSicherheit,48,384\n");
-    says(
-        &opened,
-        3428,
-        "the memory and the cores of all rows but one",
-    );
+    says(&opened, 3428, &[]);
     let opened = open("Host,Cores,RAM (GB)\nh1,24,192\nh2,24,192\nh3,24,192\nh4,48,384\n");
     says_nothing_of(&opened, 3428);
 }
@@ -346,10 +311,11 @@ fn sums_below_the_vms_of_each_host_are_left_out() {
 
 #[test]
 fn things_that_are_connected_to_hosts_are_none() {
+    let _wording = wording::snapshot!();
     let opened = open(
         "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n\nSwitch,Ports,Memory (GB),Host\ns1,48,4,k1\ns2,48,4,k2\n",
     );
     assert_eq!(names(&opened).0, ["k1", "k2"]);
     assert_eq!(opened.plan.hosts[0].memory.kib() >> 20, 192);
-    says(&opened, 3422, "the list with the titles Switch, Ports");
+    says(&opened, 3422, &["Switch", "Ports"]);
 }

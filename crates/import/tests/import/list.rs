@@ -12,6 +12,7 @@ use headroom::units::{Megahertz, Memory};
 use proptest::prelude::*;
 
 use test_support::arbitrary;
+use test_support::wording;
 
 proptest! {
     #[test]
@@ -83,10 +84,10 @@ fn codes(opened: &Opened) -> Vec<String> {
 }
 
 #[track_caller]
-fn refused(text: &str, code: &str, cause: &str) -> Problem {
+fn refused(text: &str, code: &str, values: &[&str]) -> Problem {
     let problem = detect_and_open_text(text, None).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
-    assert!(problem.cause.contains(cause), "{problem}");
+    wording::check(&problem.cause, values);
     problem
 }
 
@@ -250,6 +251,7 @@ fn decimal_commas_are_read_where_the_separator_allows_them() {
 
 #[test]
 fn a_row_that_cannot_be_read_is_left_out_with_its_line() {
+    let _wording = wording::snapshot!();
     let opened = open(
         "VM,vCPUs,Memory (GiB),State\n\
          good,2,4,on\n\
@@ -273,8 +275,8 @@ fn a_row_that_cannot_be_read_is_left_out_with_its_line() {
             .all(|problem| problem.severity == Severity::Warning)
     );
     let cause = &opened.problems[0].cause;
-    assert!(cause.contains("“lots” is not a number"), "{cause}");
-    assert!(cause.contains("The row is left out"), "{cause}");
+    wording::check(&cause, &["lots"]);
+    wording::record(&cause);
 }
 
 #[test]
@@ -309,28 +311,29 @@ fn the_csv_of_rvtools_opens() {
 
 #[test]
 fn each_wrong_text_has_its_own_sentence() {
-    refused("", "E3007", "no text");
-    refused("hello there", "E3201", "a plain text");
-    refused("[{\"name\": 1}]", "E3201", "a JSON list");
-    refused("<html></html>", "E3201", "HTML or XML");
-    refused("colour,shape\nred,round", "E3201", "a table whose header");
-    refused("{\"name\": 1}", "E3002", "“format”");
-    refused("Name,Memory,CPUs\na,1,1", "E3402", "hosts or VMs");
-    refused("VM,vCPUs\na,1", "E3403", "“Memory (GiB)”");
-    refused("Host,Cluster\na,1", "E3403", "“Cores”");
-    refused("VM,Memory (GB)\n,\n", "E3411", "VMs");
-    refused("VM,Memory (GB)\nv,\"4\nw,5\n", "E3401", "on line 2");
+    let _wording = wording::snapshot!();
+    refused("", "E3007", &[]);
+    refused("hello there", "E3201", &[]);
+    refused("[{\"name\": 1}]", "E3201", &[]);
+    refused("<html></html>", "E3201", &[]);
+    refused("colour,shape\nred,round", "E3201", &[]);
+    refused("{\"name\": 1}", "E3002", &["format"]);
+    refused("Name,Memory,CPUs\na,1,1", "E3402", &[]);
+    refused("VM,vCPUs\na,1", "E3403", &[]);
+    refused("Host,Cluster\na,1", "E3403", &["Cores"]);
+    refused("VM,Memory (GB)\n,\n", "E3411", &[]);
+    refused("VM,Memory (GB)\nv,\"4\nw,5\n", "E3401", &["2"]);
     refused(
         &format!("VM,Memory\n{}", "a,1\n".repeat(250_001)),
         "E3203",
-        "250000",
+        &["250000"],
     );
     refused(
         &format!("VM,Memory\n{}", "a".repeat(32 << 20)),
         "E3006",
-        "33554432",
+        &["33554432"],
     );
-    refused("https://example.org/#1AAAA", "E3102", "incomplete");
+    refused("https://example.org/#1AAAA", "E3102", &[]);
     let zip = detect_and_open(b"PK\x03\x04rest", None).unwrap_err();
     assert!(zip.cause.contains("Excel"), "{zip}");
     assert!(zip.action.contains("CSV"), "{zip}");
@@ -338,27 +341,25 @@ fn each_wrong_text_has_its_own_sentence() {
 
 #[test]
 fn a_long_name_is_shortened_and_its_row_counts() {
+    let _wording = wording::snapshot!();
     let opened = open(&format!("VM,Memory (GB)\n{},1\nshort,1\n", "n".repeat(201)));
     assert_eq!(opened.plan.vms.len(), 2);
     assert_eq!(opened.plan.vms[0].name, "n".repeat(200));
     assert_eq!(codes(&opened), ["E3204", "E3406"]);
     let said = opened.problems.iter().find(|one| one.code.0 == 3204);
-    assert!(said.unwrap().cause.contains("201 characters"));
+    wording::check(&said.unwrap().cause, &["201"]);
 }
 
 /// Whatever is more than is read: nothing is cut off, nothing is planned without it.
 #[test]
 fn what_is_more_than_is_read_is_refused() {
+    let _wording = wording::snapshot!();
     let titles = |number: usize| (0..number).map(|at| format!(",t{at}")).collect::<String>();
     let wide = |number: usize| format!("VM,Memory (GB){}\na,1\n", titles(number));
     assert_eq!(open(&wide(4_094)).plan.vms.len(), 1);
-    refused(&wide(4_095), "E3203", "4096 columns");
+    refused(&wide(4_095), "E3203", &["4096"]);
     let cells = ",".repeat(4_096);
-    refused(
-        &format!("VM,Memory (GB)\na,1{cells}\n"),
-        "E3203",
-        "4096 columns",
-    );
+    refused(&format!("VM,Memory (GB)\na,1{cells}\n"), "E3203", &["4096"]);
 
     let fields = |number: usize| {
         (0..number)
@@ -367,32 +368,29 @@ fn what_is_more_than_is_read_is_refused() {
     };
     let row = |more: usize| format!(r#"{{"vm":"a","memory_gib":1{}}}"#, fields(more));
     assert_eq!(open(&format!("[{}]", row(4_094))).plan.vms.len(), 1);
-    refused(&format!("[{}]", row(4_095)), "E3203", "4096 columns");
-    refused(
-        &format!(r#"{{"a":{}}}"#, row(4_095)),
-        "E3203",
-        "4096 columns",
-    );
+    refused(&format!("[{}]", row(4_095)), "E3203", &["4096"]);
+    refused(&format!(r#"{{"a":{}}}"#, row(4_095)), "E3203", &["4096"]);
     let lists: String = (0..4_097)
         .map(|at| format!("\"l{at}\":[{{\"x\":1}}],"))
         .collect();
     let vms = r#""vms":[{"vm":"a","memory_gib":1}]"#;
-    refused(&format!("{{{lists}{vms}}}"), "E3203", "4096 columns");
+    refused(&format!("{{{lists}{vms}}}"), "E3203", &["4096"]);
     let rows = ",{\"t3999\":1}".repeat(5_000);
-    refused(&format!("[{}{rows}]", row(4_000)), "E3006", "64 MiB");
+    refused(&format!("[{}{rows}]", row(4_000)), "E3006", &["64 MiB"]);
     let nodes: String = (0..257)
         .map(|at| format!("n{at}|1|0|1|1|1|1|N|u\n"))
         .collect();
-    refused(&format!("g|u|preferred||\n\n{nodes}"), "E3203", "257 nodes");
+    refused(&format!("g|u|preferred||\n\n{nodes}"), "E3203", &["257"]);
 }
 
 #[test]
 fn problems_beyond_the_limit_are_summed_up() {
+    let _wording = wording::snapshot!();
     let opened = open(&format!("VM,Memory (GB)\nv,1\n{}", "x,?\n".repeat(1000)));
     assert_eq!(opened.problems.len(), 201);
     let last = opened.problems.last().unwrap();
     // One for each bad row, one for the platform, one for the missing vCPUs.
-    assert!(last.cause.contains("802 more"), "{last}");
+    wording::check(&last.cause, &["802"]);
 }
 
 #[test]

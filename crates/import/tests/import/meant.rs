@@ -6,6 +6,7 @@ use headroom::model::{HostState, Plan, QuorumRule, VmMemory};
 use headroom::units::Memory;
 
 use test_support::inventories::{TOGETHER, opened};
+use test_support::wording;
 
 fn open(texts: &[&str]) -> Opened {
     let names = ["a", "b"].into_iter();
@@ -19,9 +20,9 @@ fn states(plan: &Plan) -> Vec<HostState> {
     plan.hosts.iter().map(|host| host.state).collect()
 }
 
-fn says(opened: &Opened, text: &str) -> bool {
-    let mut problems = opened.problems.iter();
-    problems.any(|problem| problem.cause.contains(text))
+#[track_caller]
+fn says(opened: &Opened, code: u16, values: &[&str]) {
+    wording::check_problem(&opened.problems, code, values);
 }
 
 const NODE: &str = r#"{"kind":"Node","metadata":{"name":"NAME"},"spec":{SPEC},"status":{"capacity":{"cpu":"16","memory":"64Gi"},"conditions":[{"reason":"x","status":"False","type":"DiskPressure"},{"reason":"y","status":"STATUS","type":"Ready"}]}}"#;
@@ -52,6 +53,7 @@ fn nodes_that_do_not_answer_or_take_no_vms_are_no_room() {
 
 #[test]
 fn every_word_of_a_host_s_state_counts() {
+    let _wording = wording::snapshot!();
     let node = |name: &str, ha: &str| {
         format!(
             r#"{{"type":"node","node":"{name}","status":"online","maxmem":68719476736,"maxcpu":16,"hastate":"{ha}"}}"#
@@ -76,7 +78,7 @@ fn every_word_of_a_host_s_state_counts() {
     let unknown = "Host,Memory (GiB),Cores,State\nh1,64,16,Up\nh2,64,16,Sulking\n";
     let opened = open(&[unknown]);
     assert_eq!(states(&opened.plan), [HostState::InService; 2]);
-    assert!(says(&opened, "“Sulking” is not known"));
+    says(&opened, 3405, &["Sulking"]);
 }
 
 const THREE_HOSTS: &str = r#"[{"uuid":"h1","name":"n1","num_cpu_cores":16,"memory_capacity_in_bytes":68719476736},
@@ -92,6 +94,7 @@ fn a_vm_stays_on_the_hosts_that_it_is_limited_to() {
 
 #[test]
 fn ha_that_is_off_everywhere_proves_nothing() {
+    let _wording = wording::snapshot!();
     let vms = |ha: [&str; 2]| {
         let vm = |name: &str, ha: &str| {
             format!(
@@ -106,7 +109,7 @@ fn ha_that_is_off_everywhere_proves_nothing() {
     };
     let all_off = open(&[&vms(["false", "false"])]);
     assert!(all_off.plan.vms.iter().all(|vm| vm.highly_available));
-    assert!(says(&all_off, "No VM is highly available"));
+    says(&all_off, 3431, &[]);
     let one_off = open(&[&vms(["true", "false"])]);
     let known: Vec<bool> = one_off
         .plan
@@ -115,7 +118,7 @@ fn ha_that_is_off_everywhere_proves_nothing() {
         .map(|vm| vm.highly_available)
         .collect();
     assert_eq!(known, [true, false]);
-    assert!(says(&one_off, "not restarted after a failure: b."));
+    says(&one_off, 3415, &["b"]);
 }
 
 #[test]
@@ -133,27 +136,29 @@ fn hosts_and_vms_may_call_their_cluster_differently() {
     let opened = open(&[&hosts, &vm]);
     assert_eq!((opened.plan.hosts.len(), opened.plan.vms.len()), (2, 1));
     assert_eq!(opened.plan.name, "Bonn");
-    assert!(!says(&opened, "several clusters"));
+    assert!(opened.problems.iter().all(|problem| problem.code.0 != 3410));
 }
 
 #[test]
 fn hosts_that_stand_alone_are_no_cluster_whatever_their_folder_is_called() {
+    let _wording = wording::snapshot!();
     let hosts = "Name,ConnectionState,NumCpu,MemoryTotalGB,IsStandalone,Parent\n\
                  e1,Connected,16,64,True,Branches\ne2,Connected,16,64,True,Branches\n";
-    assert!(says(&open(&[hosts]), "several clusters"));
+    says(&open(&[hosts]), 3410, &[]);
     let parents = "Name,Parent Cluster,CPU Cores,Total Memory (GB)\ne1,Prod,16,64\ne2,Test,16,64\n";
-    assert!(says(&open(&[parents]), "several clusters"));
+    says(&open(&[parents]), 3410, &[]);
 }
 
 #[test]
 fn rows_that_only_vms_have_are_vms() {
+    let _wording = wording::snapshot!();
     let assessed =
         "Machine,Azure VM readiness,Recommended size,Cores,Memory(MB)\nweb,Ready,D4s,4,16384\n";
     let plan = open(&[assessed]).plan;
     assert_eq!((plan.hosts.len(), plan.vms.len()), (0, 1));
     let physical =
         "Server Name,CPU Cores,Memory (MB),Is Virtual?\nweb,4,16384,TRUE\nold,8,32768,FALSE\n";
-    assert!(says(&open(&[physical]), "1 row is about a physical server"));
+    says(&open(&[physical]), 3425, &[]);
 }
 
 #[test]

@@ -10,6 +10,7 @@ use headroom::settings::Effort;
 use headroom::units::Memory;
 
 use test_support::inventories::{codes, lines, opened, sources};
+use test_support::wording;
 
 const VMS: &str = "VM,vCPU,Memory (GB),Host,Cluster\n\
      mail,4,24,north1,North\nshop,8,48,north2.example.org,North\nwiki,2,8,north2,North\n";
@@ -37,6 +38,7 @@ fn origins(shown: &Preview) -> Option<(Vec<&str>, &str)> {
 
 #[test]
 fn hosts_that_vms_name_come_by_name_and_keep_the_verdict_open() {
+    let _wording = wording::snapshot!();
     let opened = opened(&[("v", VMS)], "");
     assert_eq!(
         lines(&opened.plan),
@@ -51,26 +53,18 @@ fn hosts_that_vms_name_come_by_name_and_keep_the_verdict_open() {
         .find(|one| one.code.0 == 3423)
         .unwrap()
         .cause;
-    assert_eq!(
-        cause,
-        "2 hosts whose memory and cores are not known: north1, north2.example.org."
-    );
+    wording::check(&cause, &["2", "north1", "north2.example.org"]);
     let assessment = assess(&opened.plan, Effort::INTERACTIVE);
     assert!(assessment.answers.is_none());
-    for (place, words) in [
-        (
-            Place::Host(0, "hosts[].memoryMib"),
-            "The memory of host “north1” is 0 or not known.",
-        ),
-        (
-            Place::Host(1, "hosts[].cores"),
-            "The number of cores of host “north2.example.org” is 0",
-        ),
+    for (place, code, name) in [
+        (Place::Host(0, "hosts[].memoryMib"), 1008, "north1"),
+        (Place::Host(1, "hosts[].cores"), 1010, "north2.example.org"),
     ] {
         let mut problems = assessment.problems.iter();
         let found = problems.find(|problem| problem.place == place).unwrap();
         assert_eq!(found.severity, Severity::Error);
-        assert!(found.cause.contains(words), "{found}");
+        assert_eq!(found.code.0, code);
+        wording::check(&found.cause, &[name]);
     }
 }
 
@@ -105,6 +99,7 @@ fn their_size_is_entered_once_for_all() {
 
 #[test]
 fn a_list_of_hosts_without_memory_gives_their_names_and_cores() {
+    let _wording = wording::snapshot!();
     let opened = opened(
         &[("v", VMS), ("h", "Host,Cores\nnorth1,16\nnorth2,16\n")],
         "",
@@ -117,7 +112,7 @@ fn a_list_of_hosts_without_memory_gives_their_names_and_cores() {
         .find(|one| one.code.0 == 3423)
         .unwrap()
         .cause;
-    assert_eq!(cause, "2 hosts whose memory is not known: north1, north2.");
+    wording::check(&cause, &["2", "north1", "north2"]);
 }
 
 #[test]
@@ -164,6 +159,7 @@ fn vms_land_on_the_hosts_of_a_plan_that_has_them_or_if_somebody_says_so() {
 
 #[test]
 fn vms_that_name_no_host_keep_the_own_hosts_unless_told_otherwise() {
+    let _wording = wording::snapshot!();
     let sources = sources(&[("v", "VM,vCPU,Memory (GB)\nmail,4,24\n")]).unwrap();
     let own = plan_with_hosts(&["hv01"]);
     let count = |form: &str, present: Option<&Plan>| {
@@ -179,7 +175,7 @@ fn vms_that_name_no_host_keep_the_own_hosts_unless_told_otherwise() {
         Some((vec!["listed", "present"], "present"))
     );
     let shown = preview(&sources, &Options::default(), None);
-    assert!(format!("{:?}", shown.outcome.blocks).contains("The plan will have no hosts"));
+    wording::record_advice(&shown.outcome);
 }
 
 #[test]
@@ -219,6 +215,7 @@ fn nodes(of_offline: &str) -> String {
 
 #[test]
 fn nodes_that_are_offline_stay_whether_their_size_is_known_or_not() {
+    let _wording = wording::snapshot!();
     let opened = opened(&[("r", &nodes(""))], "");
     let text = lines(&opened.plan);
     assert!(
@@ -230,7 +227,7 @@ fn nodes_that_are_offline_stay_whether_their_size_is_known_or_not() {
         .iter()
         .find(|one| one.code.0 == 3426)
         .unwrap();
-    assert_eq!(said.cause, "2 hosts are offline: p4, p5.");
+    wording::check(&said.cause, &["2", "p4", "p5"]);
     assert!(assess(&opened.plan, Effort::INTERACTIVE).answers.is_some());
     let known = nodes(r#","maxcpu":8,"maxmem":34359738368"#);
     let text = lines(&detect_and_open_text(&known, None).unwrap().plan);

@@ -3,6 +3,7 @@
 use headroom::format::import::{Each, Options, open_each};
 
 use test_support::inventories::sources;
+use test_support::wording;
 
 fn each(files: &[(&str, &str)]) -> Each {
     open_each(&sources(files).unwrap(), &Options::default()).unwrap()
@@ -145,6 +146,7 @@ fn file(hosts: &[&str]) -> String {
 
 #[test]
 fn files_may_have_a_cluster_of_one_name_each() {
+    let _wording = wording::snapshot!();
     let (north, south) = (file(&["a1", "a2"]), file(&["b1"]));
     let files = [("north.csv", north.as_str()), ("south.csv", south.as_str())];
     check(
@@ -152,11 +154,7 @@ fn files_may_have_a_cluster_of_one_name_each() {
         &[("north.csv/Prod", 2, 2), ("south.csv/Prod", 1, 1)],
     );
     let problems = each(&files).problems;
-    let is_said = |part| problems.iter().any(|one| one.cause.contains(part));
-    assert!(
-        is_said("Several files have a cluster of the same name (Prod)"),
-        "{problems:#?}"
-    );
+    wording::check_problem(&problems, 3410, &["Prod"]);
     // Hosts that are read one by one are one cluster, and so are those that run each other's VMs.
     let one = file(&["a1"]);
     check(&[("one", &one), ("other", &south)], &[("Prod", 2, 2)]);
@@ -185,6 +183,7 @@ fn vms_stay_in_the_cluster_of_a_host_that_is_left_out() {
 /// What the cmdlets of two failover clusters say, with a host that is no node of the first one.
 #[test]
 fn hosts_are_compared_with_the_nodes_of_their_own_cluster() {
+    let _wording = wording::snapshot!();
     let file = |nodes: &[&str], hosts: &[&str]| {
         let list = |names: &[&str], row: &dyn Fn(&str) -> String| {
             let rows: Vec<String> = names.iter().map(|name| row(name)).collect();
@@ -208,8 +207,6 @@ fn hosts_are_compared_with_the_nodes_of_their_own_cluster() {
     };
     assert_eq!(strangers(&file(&["a1", "a2"], &["a1", "a2"])), [""; 0]);
     let found = strangers(&file(&["a1", "a2"], &["a1", "a2", "a3"]));
-    assert!(
-        found.len() == 1 && found[0].ends_with("counted all the same: a3."),
-        "{found:?}"
-    );
+    assert_eq!(found.len(), 1, "{found:?}");
+    wording::check(&found[0], &["a3"]);
 }

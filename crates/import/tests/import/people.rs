@@ -4,6 +4,7 @@
 use headroom::format::import::{Opened, detect_and_open_text};
 
 use test_support::inventories::{TOGETHER, choosing, codes, lines, opened};
+use test_support::wording;
 
 const HOSTS: &str = "Host;Cores;RAM (GB)\nk1;24;192\nk2;24;192\n\n";
 const READ: &str = "k1 192 GiB 24 cores 2.5 GHz\nk2 192 GiB 24 cores 2.5 GHz\n";
@@ -160,12 +161,12 @@ fn titles_may_take_two_rows() {
 
 #[test]
 fn planned_hosts_do_not_help_today() {
+    let _wording = wording::snapshot!();
     let opened = check(
         "Present\nHost;Cores;RAM (GB)\nk1;24;192\nk2;24;192\n\nPlanned\nHost;Cores;RAM (GB)\nn1;64;1024\n\nVM;vCPU;RAM (GB);Host\na;2;8;k1\n",
         &format!("{READ}a 8 GiB 2 vCPU on k1\n"),
     );
-    let mut problems = opened.problems.iter();
-    assert!(problems.any(|problem| problem.cause.contains("planned hosts")));
+    wording::check_problem(&opened.problems, 3422, &[]);
 }
 
 #[test]
@@ -298,13 +299,11 @@ fn other_things_than_hosts_are_stopped_too() {
 
 #[test]
 fn a_table_of_a_tool_that_lacks_its_memory_is_named() {
+    let _wording = wording::snapshot!();
     let text = "Name,State,Status,Provisioned Space,Used Space,Host CPU,Host Mem\n\
                 a,Powered On,Normal,64 GB,30 GB,120 MHz,4.02 GB\n";
     let refused = detect_and_open_text(text, None).unwrap_err();
-    assert!(
-        refused.cause.contains("without the column “memorysize”"),
-        "{refused}"
-    );
+    wording::check(&refused.cause, &["memorysize"]);
 }
 
 #[test]

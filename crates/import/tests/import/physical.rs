@@ -7,6 +7,7 @@ use headroom::format::import::{
 use headroom::settings::Effort;
 
 use test_support::inventories::{codes, lines};
+use test_support::wording;
 
 const PEAKS: &str = "Server,Cores,RAM (GB),CPU peak %,Memory max (GB),CPU avg %\n\
                      dc1,4,16,50,8,3\ndc2,4,16,10,8,3\nerp,16,128,100,100,40\nold,8,32,,,\n";
@@ -14,6 +15,7 @@ const PEAKS: &str = "Server,Cores,RAM (GB),CPU peak %,Memory max (GB),CPU avg %\
 /// Half of four cores and a quarter more are three; 100 GB and a quarter are more than 125 of 128.
 #[test]
 fn a_server_becomes_a_vm_by_its_peak() {
+    let _wording = wording::snapshot!();
     let found = detect_and_open_text(PEAKS, None).unwrap();
     assert_eq!(
         lines(&found.plan),
@@ -25,9 +27,9 @@ fn a_server_becomes_a_vm_by_its_peak() {
         .iter()
         .map(|one| one.cause.as_str())
         .collect();
-    assert!(said.contains("4 physical servers become VMs"), "{said}");
+    wording::check(&said, &["4"]);
     // They had machines of their own.
-    assert!(said.contains("may share a host now: dc1, dc2."), "{said}");
+    wording::check(&said, &["dc1", "dc2"]);
     // 177 GiB fit on one host, and another one may fail.
     let needed = hosts_to_buy(&found.plan, Effort::THOROUGH);
     let enough = needed[0].classes[0].hosts.above.as_ref().unwrap();
@@ -37,12 +39,13 @@ fn a_server_becomes_a_vm_by_its_peak() {
 /// All causes that are told, one after another.
 fn said(found: &Opened) -> String {
     let causes = found.problems.iter().map(|one| one.cause.as_str());
-    causes.collect::<Vec<_>>().join(" ")
+    causes.collect::<Vec<_>>().join("\n")
 }
 
 /// A fifth of 16 cores and a quarter more are four; the peak would be all of them.
 #[test]
 fn a_percentile_says_more_than_a_peak_wherever_it_stands() {
+    let _wording = wording::snapshot!();
     for (heads, cells) in [
         ("CPU peak %,CPU p95 %", "100,20"),
         ("CPU p95 %,CPU peak %", "20,100"),
@@ -52,7 +55,7 @@ fn a_percentile_says_more_than_a_peak_wherever_it_stands() {
         let found = detect_and_open_text(&text, None).unwrap();
         assert!(found.plan.vms.iter().all(|vm| vm.vcpus == 4), "{heads}");
         let said = said(&found);
-        assert!(said.contains("used at most, by CPU p95 %, and"), "{said}");
+        wording::check(&said, &["CPU p95 %"]);
     }
 }
 
@@ -111,13 +114,10 @@ fn samples_become_a_percentile_for_each_server() {
 
 #[test]
 fn physical_servers_without_any_load_are_asked_for_it() {
+    let _wording = wording::snapshot!();
     let text = "Physical server,Cores,RAM (GB)\ndc1,4,16\ndc2,4,16\n";
     let found = detect_and_open_text(text, None).unwrap();
-    assert!(
-        said(&found).contains("nobody says what they used"),
-        "{}",
-        said(&found)
-    );
+    wording::record(&said(&found));
     let text = text.replace("Physical server", "Server");
     let found = detect_and_open_text(&text, None).unwrap();
     assert!(!codes(&found).contains(&"E3432".to_owned()));
@@ -139,6 +139,7 @@ fn averages_are_no_peaks() {
 /// Ten servers that need 15 of their 16 cores: two of them fill a host of 32 cores, whatever memory it has.
 #[test]
 fn busy_processors_take_hosts() {
+    let _wording = wording::snapshot!();
     let servers = ["aa", "ba", "ca", "da", "ea", "fa", "ga", "ha", "ia", "ja"];
     let rows = servers.map(|name| format!("{name},16,16,75,40\n"));
     let text = format!(
@@ -149,19 +150,15 @@ fn busy_processors_take_hosts() {
     let needed = hosts_to_buy(&found.plan, Effort::THOROUGH);
     let enough = needed[0].classes[0].hosts.above.as_ref().unwrap();
     assert_eq!((needed[0].failures, enough.number), (1, 6));
-    assert!(said(&found).contains("Each core gets 1 vCPU at most"));
+    wording::record(&said(&found));
 }
 
 #[test]
 fn servers_that_keep_everything_are_named_with_their_column() {
+    let _wording = wording::snapshot!();
     let text = "Server,Cores,RAM (GB),CPU peak %\ndc1,4,16,50\nerp,16,128,130\n";
     let said = said(&detect_and_open_text(text, None).unwrap());
-    for part in [
-        "1 server keeps all cores, as “CPU peak %” has no usable number: erp.",
-        "2 servers keep all memory, as no column says what they used: dc1, erp.",
-    ] {
-        assert!(said.contains(part), "{said}");
-    }
+    wording::check(&said, &["CPU peak %", "erp", "2", "dc1"]);
 }
 
 /// 0.6 is 0.6 % beside other percents, and more than half in a workbook, which keeps `60 %` so.

@@ -3,6 +3,7 @@
 use headroom::model::{Plan, Priority, VmGroup};
 
 use test_support::inventories::{TOGETHER, V_HOST, V_INFO, codes, lines, opened};
+use test_support::wording;
 
 fn vm<'a>(plan: &'a Plan, name: &str) -> &'a VmGroup {
     plan.vms.iter().find(|vm| vm.name == name).unwrap()
@@ -19,6 +20,7 @@ const HYPER_V_HOSTS: &str = r#"[{"Name":"hv1","LogicalProcessorCount":16,"Number
 
 #[test]
 fn nodes_are_in_the_smallest_fault_domain_that_has_a_name() {
+    let _wording = wording::snapshot!();
     let nodes = r#"[{"Name":"HV1","State":0,"NodeWeight":1,"FaultDomain":["Site:Bonn","Rack:R1","Chassis:"]},
         {"Name":"HV2","State":0,"NodeWeight":1,"FaultDomain":["Site:Bonn","Rack:","Chassis:"]},
         {"Name":"HV3","State":0,"NodeWeight":1,"FaultDomain":["Site:","Rack:","Chassis:"]},
@@ -29,10 +31,7 @@ fn nodes_are_in_the_smallest_fault_domain_that_has_a_name() {
     let expect = [Some("R1"), Some("Bonn"), None, Some("R2")];
     assert_eq!(domains(&found.plan), expect);
     assert_eq!(codes(&found), ["E3419", "E3420", "E3426"]);
-    assert_eq!(
-        found.problems[0].cause,
-        "Nodes of the cluster whose memory no table says: HV4. They are left out."
-    );
+    wording::check(&found.problems[0].cause, &["HV4"]);
 }
 
 #[test]
@@ -89,6 +88,7 @@ const POWER_CLI: &str = r#"{"Get-VM":[
 
 #[test]
 fn rules_of_drs_are_rules_of_the_plan() {
+    let _wording = wording::snapshot!();
     let found = opened(&[("i", POWER_CLI)], "");
     let (a, b, c) = (
         vm(&found.plan, "a"),
@@ -110,14 +110,7 @@ fn rules_of_drs_are_rules_of_the_plan() {
         .filter(|one| one.code.0 == 3418)
         .map(|one| one.cause.as_str())
         .collect();
-    assert_eq!(
-        causes,
-        [
-            "The rule together is not taken over as it is: 1 VM of it is not listed.",
-            "The rule second is not taken over as it is: 1 VM of it is in another rule of the kind, which holds.",
-            "The rule not there is not taken over as it is: a plan has no rule of its kind.",
-        ]
-    );
+    wording::record(&causes.join("\n"));
 }
 
 /// `Export-Csv` writes the type of a list, RVTools has the short reference.
@@ -134,6 +127,7 @@ fn rules_without_their_vms_are_said_and_short_references_are_found() {
 /// People add columns to what a tool has written: those that are known are read, and rules are named.
 #[test]
 fn rules_in_columns_of_one_s_own_are_read_or_named() {
+    let _wording = wording::snapshot!();
     let list = |title: &str, cells: [&str; 2]| {
         let [a, b] = cells;
         let vms = format!(
@@ -157,10 +151,7 @@ fn rules_in_columns_of_one_s_own_are_read_or_named() {
         let found = list(title, ["b", ""]);
         let mut problems = found.problems.iter().filter(|one| one.code.0 == 3418);
         let cause = &problems.next().unwrap().cause;
-        assert!(
-            cause.contains("1 VM has a rule that is not read: b."),
-            "{cause}"
-        );
+        wording::check(&cause, &["b"]);
     }
     let none = list("Separate from", ["-", "no"]);
     assert!(!codes(&none).contains(&"E3418".to_owned()), "{none:#?}");

@@ -4,16 +4,15 @@ use headroom::format::import::{Opened, detect_and_open_text, leaves_rows_out};
 use headroom::model::HostState;
 
 use test_support::inventories::lines;
+use test_support::wording;
 
 fn open(text: &str) -> Opened {
     detect_and_open_text(text, None).unwrap()
 }
 
 #[track_caller]
-fn says(opened: &Opened, code: u16, expect: &str) {
-    let mut problems = opened.problems.iter();
-    let said = problems.any(|problem| problem.code.0 == code && problem.cause.contains(expect));
-    assert!(said, "{code} {expect}: {:#?}", opened.problems);
+fn says(opened: &Opened, code: u16, values: &[&str]) {
+    wording::check_problem(&opened.problems, code, values);
 }
 
 #[track_caller]
@@ -37,6 +36,7 @@ fn hyper_v(state: &str) -> Opened {
 
 #[test]
 fn what_has_its_memory_on_a_host_runs() {
+    let _wording = wording::snapshot!();
     let running = [
         "2",
         "4",
@@ -72,12 +72,13 @@ fn what_has_its_memory_on_a_host_runs() {
     for state in ["9", "\"Paused\"", "\"PausedCritical\""] {
         let opened = hyper_v(state);
         shown(&opened, &["v 1 GiB 1 vCPU"]);
-        says(&opened, 3425, "1 VM is paused: it keeps its memory");
+        says(&opened, 3425, &[]);
     }
 }
 
 #[test]
 fn guests_of_a_node_that_does_not_answer_run_and_are_said_once() {
+    let _wording = wording::snapshot!();
     let opened = open(
         r#"[{"type":"node","node":"k1","maxmem":68719476736,"maxcpu":8,"status":"online"},
         {"type":"node","node":"k2","status":"offline"},
@@ -89,16 +90,13 @@ fn guests_of_a_node_that_does_not_answer_run_and_are_said_once() {
     assert_eq!(vms, ["a", "b"]);
     let all = lines(&opened.plan);
     assert!(!all.contains("stopped"), "{all}");
-    says(
-        &opened,
-        3425,
-        "2 VMs are in an unknown state, or their hosts do not answer: they count as running: a, b.",
-    );
-    says(&opened, 3406, "the memory is empty");
+    says(&opened, 3425, &["2", "a", "b"]);
+    says(&opened, 3406, &[]);
 }
 
 #[test]
 fn a_host_that_is_listed_twice_where_no_cluster_is_named_is_one() {
+    let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GB),Cores\nk1,64,8\nk2,64,8\n";
     let once = [
         "k1 64 GiB 8 cores 2.5 GHz",
@@ -109,7 +107,7 @@ fn a_host_that_is_listed_twice_where_no_cluster_is_named_is_one() {
         "{hosts}\nVM,Memory (GB),vCPUs,Host\nv,8,2,K1\n\n{hosts}"
     ));
     shown(&twice, &once);
-    says(&twice, 3409, "2 rows say the same");
+    says(&twice, 3409, &["2"]);
     says_nothing_of(&twice, 3413);
     let domain = open(&format!(
         "{hosts}K2.example.net,64,8\n\nVM,Memory (GB),vCPUs,Host\nv,8,2,k1.example.net\n"
@@ -119,15 +117,17 @@ fn a_host_that_is_listed_twice_where_no_cluster_is_named_is_one() {
 
 #[test]
 fn hosts_of_one_name_with_other_figures_or_other_domains_are_two() {
+    let _wording = wording::snapshot!();
     let others = open("Host,Memory (GB),Cores\nk1,64,8\nk1,128,8\n");
     assert_eq!(others.plan.hosts.len(), 2);
-    says(&others, 3205, "k1 occurs again");
+    says(&others, 3205, &["k1"]);
     let domains = open("Host,Memory (GB),Cores\nk1.a.example,64,8\nk1.b.example,64,8\n");
     assert_eq!(domains.plan.hosts.len(), 2);
 }
 
 #[test]
 fn yes_and_no_are_read_in_other_languages() {
+    let _wording = wording::snapshot!();
     for (no, yes) in [
         ("FALSCH", "WAHR"),
         ("faux", "Vrai"),
@@ -154,22 +154,15 @@ fn yes_and_no_are_read_in_other_languages() {
     let made = open("VM,Memory (GB),vCPUs,Template\nv,8,2,W2019-Std\n");
     says_nothing_of(&made, 3405);
     let unknown = open("VM,Memory (GB),vCPUs,HA\nv,8,2,perhaps\n");
-    says(
-        &unknown,
-        3405,
-        "“perhaps” is not known: write yes or no. The cell counts as empty.",
-    );
+    says(&unknown, 3405, &["perhaps"]);
 }
 
 #[test]
 fn a_last_host_that_is_the_sum_of_the_others_is_questioned() {
+    let _wording = wording::snapshot!();
     let opened = open("Host,Memory (GB),Cores\nk1,64,8\nk2,96,16\nrack,160,24\n");
     assert_eq!(opened.plan.hosts.len(), 3);
-    says(
-        &opened,
-        3428,
-        "row 4 (rack) has exactly the memory and the cores of all rows before it",
-    );
+    says(&opened, 3428, &["4"]);
     for others in [
         "k1,64,8\nrack,64,8\n",
         "k1,64,8\nk2,64,8\nk3,128,32\n",
@@ -235,27 +228,29 @@ fn the_title_says_what_yes_means() {
 
 #[test]
 fn answers_in_words_that_nobody_knows_are_asked_about() {
+    let _wording = wording::snapshot!();
     for [one, other] in [["oikea", "vaara"], ["v", ""]] {
         let rows = format!("k1,64,8,{one}\nk2,64,8,{other}\nk3,64,8,{other}\n");
         let opened = open(&format!("Host,Memory (GB),Cores,Maintenance\n{rows}"));
-        says(&opened, 3428, "The column “Maintenance” says one thing");
-        says(&opened, 3404, "Columns that are not read: Maintenance.");
+        says(&opened, 3428, &["Maintenance"]);
+        says(&opened, 3404, &["Maintenance"]);
     }
     // Who looks after a host says nothing of its state.
     let firms = open("Host,Memory (GB),Cores,Wartung\nk1,64,8,Meier GmbH\nk2,64,8,Schulze AG\n");
-    says(&firms, 3404, "Wartung");
+    says(&firms, 3404, &[]);
     says_nothing_of(&firms, 3428);
     // A letter is an answer, and no state.
     let state = open("Host,Memory (GB),Cores,Status\nk1,64,8,OK\nk2,64,8,F\n");
-    says(&state, 3405, "“F” is not known");
+    says(&state, 3405, &["F"]);
 }
 
 #[test]
 fn templates_are_known_by_a_letter() {
+    let _wording = wording::snapshot!();
     let vms = "VM,Memory (GB),vCPUs,Template\nv,8,2,F\nw,8,2,T\n";
     shown(&open(vms), &["v 8 GiB 2 vCPU"]);
     let made = open("VM,Memory (GB),vCPUs,Template\nv,8,2,W2019-Std\n");
-    says(&made, 3404, "Columns that are not read: Template.");
+    says(&made, 3404, &["Template"]);
 }
 
 /// People have many titles for what says that a host takes no VMs, and marks for its words.
@@ -296,11 +291,12 @@ fn a_host_is_out_of_service_whatever_the_title_is() {
 
 #[test]
 fn a_row_with_a_name_unlike_those_of_the_numbered_hosts_is_questioned() {
+    let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GB),Cores\nk1,64,8\nk2,64,8\n";
     for name in ["Left after one failure", "Threshold 80 %", "1 host down"] {
         let opened = open(&format!("{hosts}{name},64,8\n"));
         assert_eq!(opened.plan.hosts.len(), 3);
-        says(&opened, 3428, name);
+        says(&opened, 3428, &[name]);
     }
     for row in ["k3 (new),64,8", "spare,64,8", "Admission control,64,8"] {
         says_nothing_of(&open(&format!("{hosts}{row}\n")), 3428);

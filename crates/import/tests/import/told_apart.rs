@@ -4,6 +4,7 @@ use headroom::format::import::{Opened, Sheet, detect_and_open_text, places_read}
 use headroom::model::Power;
 
 use test_support::inventories::{TOGETHER, V_HOST, V_INFO, codes, lines, opened};
+use test_support::wording;
 
 /// Two hosts, below which a test puts its VMs.
 const HOSTS: &str = "Host,Memory (GiB),Cores\nh1,256,32\nh2,256,32\n\n";
@@ -13,14 +14,13 @@ fn open(text: &str) -> Opened {
 }
 
 #[track_caller]
-fn says(opened: &Opened, expect: &str) {
-    let mut problems = opened.problems.iter();
-    let said = problems.any(|problem| problem.cause.contains(expect));
-    assert!(said, "{expect}: {:#?}", opened.problems);
+fn says(opened: &Opened, code: u16, values: &[&str]) {
+    wording::check_problem(&opened.problems, code, values);
 }
 
 #[test]
 fn sheets_about_parts_of_hosts_and_vms_are_named_together() {
+    let _wording = wording::snapshot!();
     let files = [("vInfo.csv", V_INFO), ("vHost.csv", V_HOST)];
     let plain = opened(&files, TOGETHER);
     let parts = [
@@ -41,7 +41,7 @@ fn sheets_about_parts_of_hosts_and_vms_are_named_together() {
     let with_parts = opened(&all, TOGETHER);
     assert_eq!(lines(&with_parts.plan), lines(&plain.plan));
     assert_eq!(with_parts.problems.len(), plain.problems.len() + 1);
-    says(&with_parts, "3 sheets are of neither hosts nor VMs");
+    says(&with_parts, 3422, &["3"]);
 }
 
 #[test]
@@ -55,6 +55,7 @@ fn checkpoints_are_no_vms() {
 
 #[test]
 fn a_guest_that_ha_does_not_manage_is_named() {
+    let _wording = wording::snapshot!();
     let guest = |name: &str, more: &str| {
         format!(
             r#"{{"type":"qemu","id":"qemu/{name}","name":"{name}","node":"n1","status":"running","maxcpu":2,"maxmem":4294967296{more}}}"#
@@ -66,10 +67,7 @@ fn a_guest_that_ha_does_not_manage_is_named() {
         guest("a", managed),
         guest("b", "")
     ));
-    says(
-        &found,
-        "1 VM is not highly available and not restarted after a failure: b.",
-    );
+    says(&found, 3415, &["b"]);
 }
 
 #[test]
@@ -147,6 +145,7 @@ fn a_list_of_services_is_no_list_of_adapters_though_it_begins_with_their_program
 
 #[test]
 fn rows_below_the_total_of_all_vms_are_none_or_are_questioned() {
+    let _wording = wording::snapshot!();
     let list = |last: &str| {
         let text = format!(
             "{HOSTS}Guest,Allocated RAM (GB),vCPU,Runs on\na,100,8,h1\nb,50,8,h2\nGrand total,150,16,\n{last}\n"
@@ -156,7 +155,7 @@ fn rows_below_the_total_of_all_vms_are_none_or_are_questioned() {
     assert_eq!(list("Largest,100,8,").plan.vms.len(), 2);
     let own = list("Growth,70,3,");
     assert_eq!(own.plan.vms.len(), 3);
-    says(&own, "1 row has a name or a place like totals");
+    says(&own, 3424, &[]);
     assert_eq!(list("late,100,8,h1").plan.vms.len(), 3);
 }
 

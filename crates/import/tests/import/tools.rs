@@ -5,6 +5,7 @@ use headroom::format::import::detect_and_open_text;
 use headroom::model::PlatformId;
 
 use test_support::inventories::{TOGETHER, lines, opened};
+use test_support::wording;
 
 #[track_caller]
 fn check(files: &[&str], platform: PlatformId, expect: &str) {
@@ -176,14 +177,14 @@ fn titles_units_and_states_are_read_however_they_are_written() {
 
 #[test]
 fn a_state_that_no_tool_has_asks_for_room_and_is_named() {
+    let _wording = wording::snapshot!();
     let text = "VM,vCPU,RAM (GB),State\na,2,4,frobnicating\nb,2,4,off\n";
     let opened = detect_and_open_text(text, None).unwrap();
     assert_eq!(
         lines(&opened.plan),
         "a 4 GiB 2 vCPU\nb 4 GiB 2 vCPU, stopped\n"
     );
-    let mut said = opened.problems.iter().map(|problem| problem.cause.as_str());
-    assert!(said.any(|cause| cause.contains("it counts as running: a.")));
+    wording::check_problem(&opened.problems, 3425, &["a"]);
 }
 
 #[test]
@@ -198,24 +199,24 @@ fn agents_of_a_platform_stay_with_their_host() {
 
 #[test]
 fn a_list_of_a_console_names_the_command_that_can_be_read() {
+    let _wording = wording::snapshot!();
     let listed = "      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID\n       100 web                  running    4096              32.00 1234\n";
     let problem = detect_and_open_text(listed, None).unwrap_err();
-    assert!(problem.cause.contains("qm list"), "{problem}");
-    assert!(
-        problem.action.contains("pvesh get /cluster/resources"),
-        "{problem}"
-    );
+    wording::check(&problem.cause, &["qm list"]);
+    wording::check(&problem.action, &["pvesh get /cluster/resources"]);
 }
 
 #[test]
 fn lists_that_nobody_knows_offer_their_columns() {
+    let _wording = wording::snapshot!();
     let text = r#"{"answer":{"things":[{"label_a":"x","size_b":3},{"label_a":"y","size_b":4}]}}"#;
     let problem = detect_and_open_text(text, None).unwrap_err();
-    assert!(problem.cause.contains("neither hosts nor VMs"), "{problem}");
+    wording::record(&problem.cause);
 }
 
 #[test]
 fn what_is_no_vm_to_be_restarted_is_told_from_others() {
+    let _wording = wording::snapshot!();
     // The name of a guest's system is not that of the VM.
     let text = "Name:           web\n  Guest name:   Debian\n  Memory:       8192MB\n  CPU:          4 vCPU(s)\n  Host:         e1\n";
     let plan = opened(&[("", text)], TOGETHER).plan;
@@ -236,12 +237,7 @@ fn what_is_no_vm_to_be_restarted_is_told_from_others() {
         {"type":"VM-snapshot","id":"s","name_label":"s","power_state":"Halted","CPUs":{"number":2},"memory":{"size":4294967296}}]"#;
     let found = opened(&[("", objects)], TOGETHER);
     assert_eq!(found.plan.vms.len(), 1);
-    let said = "2 rows are templates or placeholders and are left out.";
-    assert!(
-        found.problems.iter().any(|one| one.cause == said),
-        "{:#?}",
-        found.problems
-    );
+    wording::check_problem(&found.problems, 3409, &["2"]);
 }
 
 /// What vSphere's client calls “Host CPU” and “Host memory” is what a VM takes of its host.

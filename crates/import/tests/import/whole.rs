@@ -6,6 +6,7 @@ use headroom::format::import::{Each, Options, leaves_rows_out, open_each};
 use headroom::model::HostState;
 
 use test_support::inventories::{TOGETHER, lines, opened, sources};
+use test_support::wording;
 
 const PROD: &str =
     "Host,Memory GB,Cores\np1,128,32\np2,128,32\n\nVM,Memory GB,vCPU,Host\na,96,8,p1\nb,96,8,p2\n";
@@ -138,6 +139,7 @@ fn missing(files: &[(&str, &str)]) -> Vec<String> {
 
 #[test]
 fn a_page_is_not_the_whole_list() {
+    let _wording = wording::snapshot!();
     let page = |names: &[&str], around: &str| {
         let vm = |name: &&str| {
             format!(
@@ -150,9 +152,9 @@ fn a_page_is_not_the_whole_list() {
     let hosts = ("hosts", "Host,Memory GB,Cores\nh,128,32\ni,128,32\n");
     let of_three = r#""metadata":{"grand_total_entities":3,"count":2}"#;
     let (first, second) = (page(&["a", "b"], of_three), page(&["c"], of_three));
-    assert_eq!(
-        missing(&[("1.json", &first), hosts]),
-        ["1.json is one page of a longer list: at least 1 entry is missing."]
+    wording::check(
+        &missing(&[("1.json", &first), hosts]).join("\n"),
+        &["1.json"],
     );
     let both = [("1.json", first.as_str()), ("2.json", &second), hosts];
     assert_eq!(missing(&both), [""; 0]);
@@ -164,13 +166,11 @@ fn a_page_is_not_the_whole_list() {
 
 #[test]
 fn vms_of_a_list_without_memory_are_missing_unless_another_list_has_them() {
+    let _wording = wording::snapshot!();
     let hosts = "Host,Memory GB,Cores\nh,128,32\ni,128,32\n\nVM,Memory GB,vCPU\na,4,2\n\n";
     let with = |name: &str| missing(&[("", &format!("{hosts}VM,vCPU,Host\n{name},2,h\n"))]);
     assert_eq!(with("a"), [""; 0]);
-    assert_eq!(
-        with("b"),
-        ["1 VM is in a list without memory only, and left out: b."]
-    );
+    wording::check(&with("b").join("\n"), &["b"]);
 }
 
 #[test]
@@ -299,13 +299,18 @@ fn lines_between_hosts_that_name_clusters_divide_them() {
 /// Each of two lists may be a cluster of its own, which survives less than both together.
 #[test]
 fn several_lists_of_hosts_are_a_question() {
-    const QUESTION: &str =
-        "There are 2 lists of hosts, and nothing says whether they are one cluster";
+    let _wording = wording::snapshot!();
+
     let (prod, test) = ("p1,128,32\np2,128,32\n", "t1,512,32\nt2,512,32\n");
     let titles = "Host,Memory GB,Cores\n";
     let is_asked = |files: &[(&str, &str)]| {
-        let missing = missing(files);
-        missing.iter().any(|cause| cause.contains(QUESTION))
+        let problems = opened(files, TOGETHER).problems;
+        let asked = problems
+            .iter()
+            .find(|problem| problem.code.0 == 3429 && leaves_rows_out(problem));
+        asked
+            .inspect(|problem| wording::check(&problem.cause, &["2"]))
+            .is_some()
     };
     let (first, second) = (format!("{titles}{prod}"), format!("{titles}{test}"));
     assert!(is_asked(&[

@@ -10,6 +10,7 @@ mod moves;
 mod operations;
 mod platform;
 mod reason;
+mod services;
 mod verdict;
 
 use headroom::assess::{Answers, assess};
@@ -222,6 +223,10 @@ fn a_placement_by_headroom_is_called_one() {
     assert_eq!(
         text.headline,
         "Survives any 1 of 3 hosts with the planned placement."
+    );
+    assert_eq!(
+        text.short_headline.as_deref(),
+        Some("Survives any 1 of 3 hosts.")
     );
 }
 

@@ -13,6 +13,7 @@ use proptest::prelude::*;
 use test_support::arbitrary;
 use test_support::powershell;
 use test_support::three::three_hosts;
+use test_support::wording;
 
 fn step(vm: &str, way: Mode) -> VmMove {
     VmMove {
@@ -50,6 +51,7 @@ fn check(platform: PlatformId, way: Mode, expect: &str) {
 
 #[test]
 fn each_platform_has_its_own_commands() {
+    let _wording = wording::snapshot!();
     use PlatformId::*;
     let live = "Move-ClusterVirtualMachineRole -Name 'web 1' -Node 'h2' -MigrationType Live";
     for platform in [HyperV2012, HyperV2016, HyperV2025, AzureLocal] {
@@ -92,23 +94,17 @@ fn each_platform_has_its_own_commands() {
     check(HyperV2022, anew, "Start-ClusterGroup -Name 'web 1'");
     // There a group that stops saves its VM, which does not go on elsewhere.
     let by_hand = script(HyperV2008R2, vec![step("web 1", anew)]);
-    assert!(by_hand.contains("Left to you"), "{by_hand}");
+    wording::record(&remarks(&by_hand).join("\n"));
     check(Proxmox, Mode::Live, "migrate 'web 1' 'h1' 'h2' --online");
     check(Proxmox, Mode::Quick, "migrate 'web 1' 'h1' 'h2' --online");
     let text = script(Proxmox, vec![step("a", Mode::Quick)]);
-    assert!(
-        text.contains("# 1 of 1: live, though it is not expected to end by itself\n"),
-        "{text}"
-    );
+    wording::record(&remarks(&text).join("\n"));
     check(Proxmox, Mode::Stopped, "migrate 'web 1' 'h1' 'h2'");
     check(KvmPacemaker, Mode::Live, "migrate 'web 1' 'h1' 'h2' --live");
     let ganeti = script(Ganeti, vec![step("web1.example", Mode::Live)]);
     assert!(ganeti.ends_with("gnt-instance migrate --force --target-node='h2' 'web1.example'\n"));
     let nutanix = script(NutanixAhv, vec![step("web1", Mode::Live)]);
-    assert!(
-        nutanix.ends_with("acli vm.migrate 'web1' host='h2' live=true\n"),
-        "{nutanix}"
-    );
+    assert!(nutanix.ends_with("acli vm.migrate 'web1' host='h2' live=true\n"));
 }
 
 /// Platforms whose scripts a POSIX shell runs.
@@ -213,7 +209,7 @@ fn a_shell_hands_over_names_as_they_are() {
         for strict in [PlatformId::NutanixAhv, PlatformId::Ganeti] {
             let text = script(strict, vec![step(name, Mode::Live)]);
             assert_eq!(run(&text).0, Vec::<Vec<String>>::new(), "{text}");
-            assert!(text.contains("Left to you"), "{text}");
+            assert!(is_left_to_the_user(strict, &text), "{text}");
         }
     }
 }
@@ -230,7 +226,7 @@ fn names_with_line_ends_are_left_to_people() {
             "a\u{1b}]0;x\u{7}",
         ] {
             let text = script(platform, vec![step(name, Mode::Live)]);
-            assert!(text.contains("Left to you"), "{text}");
+            assert!(is_left_to_the_user(platform, &text), "{text}");
             assert!(!text.contains("\ntouch"), "{text}");
             let others = script(platform, vec![step("a", Mode::Live)]);
             assert_eq!(orders(&text).len() + 1, orders(&others).len(), "{text}");
@@ -343,7 +339,7 @@ proptest! {
             let argument = argument.strip_suffix(" -Node 'h2' -MigrationType Live").unwrap();
             prop_assert_eq!(powershell_text(argument), name);
         } else {
-            prop_assert!(text.contains("Left to you"));
+            prop_assert!(is_left_to_the_user(PlatformId::HyperV2022, &text));
         }
     }
 
@@ -371,7 +367,7 @@ proptest! {
         let (told, _) = run(&text);
         match told.first() {
             Some(call) => prop_assert_eq!(&call[2], &format!("vm={name}")),
-            None => prop_assert!(text.contains("Left to you")),
+            None => prop_assert!(is_left_to_the_user(PlatformId::XenServer8, &text)),
         }
     }
 }
@@ -406,36 +402,42 @@ fn text_of(plan: &Plan, kind: &str) -> String {
 
 #[test]
 fn only_what_moves_has_a_command() {
+    let _wording = wording::snapshot!();
     let text = text_of(&plan(PlatformId::HyperV2022), "fewest-moves");
     let moves: Vec<&str> = orders(&text)
         .into_iter()
         .filter(|line| line.starts_with("Move-"))
         .collect();
     assert_eq!(moves.len(), 1, "{text}");
-    assert!(text.starts_with("# Headroom, plan: Three, "), "{text}");
-    assert!(
-        text.contains("# After 1 move the cluster survives any loss of 1 host."),
-        "{text}"
-    );
+    wording::record(&remarks(&text).join("\n"));
     assert!(text.contains("$ErrorActionPreference = 'Stop'"), "{text}");
     let mut safe = plan(PlatformId::HyperV2022);
     safe.vms[3].current_hosts = vec!["h2".to_owned()];
     let text = text_of(&safe, "fewest-moves");
     assert!(orders(&text).is_empty(), "{text}");
-    assert!(text.contains("# No VM has to move: "), "{text}");
+    wording::record(&remarks(&text).join("\n"));
 }
 
 #[test]
 fn moves_to_the_planned_placement_say_their_order() {
+    let _wording = wording::snapshot!();
     let text = text_of(&plan(PlatformId::XenServer8), "moves");
-    assert!(
-        text.contains("# In this order each VM finds room when its turn comes."),
-        "{text}"
-    );
+    wording::record(&remarks(&text).join("\n"));
     assert!(text.contains("# 1 of "), "{text}");
     let mut partly = plan(PlatformId::XenServer8);
     partly.vms[0].current_hosts.clear();
     let text = text_of(&partly, "moves");
-    assert!(text.contains("no order was looked for"), "{text}");
+    wording::record(&remarks(&text).join("\n"));
     assert!(!text.contains("'a'"), "{text}");
+}
+
+/// The comment lines of a script.
+fn remarks(text: &str) -> Vec<&str> {
+    text.lines().filter(|line| line.starts_with('#')).collect()
+}
+
+/// Whether a script of one live migration has a comment in place of its command.
+fn is_left_to_the_user(platform: PlatformId, text: &str) -> bool {
+    let usual = script(platform, vec![step("a", Mode::Live)]);
+    remarks(text).len() > remarks(&usual).len()
 }

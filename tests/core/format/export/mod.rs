@@ -11,6 +11,7 @@ use headroom::units::Memory;
 use proptest::prelude::*;
 
 use test_support::three::three_hosts;
+use test_support::wording;
 use test_support::{arbitrary, laws};
 
 /// The first of three hosts carries too much.
@@ -297,6 +298,7 @@ fn places<'a>(text: &'a str, attribute: &str) -> Vec<f64> {
 
 #[test]
 fn every_chart_says_what_it_shows_and_stays_on_its_page() {
+    let _wording = wording::snapshot!();
     for kind in CHARTS {
         let text = export(&roomy(), kind).text;
         let between = |tag: &str| {
@@ -326,9 +328,9 @@ fn every_chart_says_what_it_shows_and_stays_on_its_page() {
         }
     }
     let night = export(&plan(PlatformId::HyperV2022), "night").text;
-    assert!(night.contains("The night, host by host") && night.contains(">patched<"));
+    wording::record(&labels(&night));
     let outage = export(&plan(PlatformId::HyperV2022), "outage").text;
-    assert!(outage.contains("After the death of ") && outage.contains(">Guests<"));
+    wording::record(&labels(&outage));
 }
 
 #[test]
@@ -396,6 +398,7 @@ fn a_file_of_a_chart_has_the_whole_legend_and_patterns_beside_colours() {
 /// On hosts of 10 GiB only one VM of 6 GiB fits: so say points, which the report must show where it cites them.
 #[test]
 fn a_report_has_the_table_of_points_that_it_cites() {
+    let _wording = wording::snapshot!();
     let mut plan = Plan::empty("Halves", PlatformId::KvmPacemaker);
     plan.hosts.push(HostGroup {
         count: 3,
@@ -407,18 +410,26 @@ fn a_report_has_the_table_of_points_that_it_cites() {
         ..VmGroup::new("vm", Memory::from_gib(6), 1)
     });
     let text = export(&plan, "report").text;
-    assert!(text.contains("**The proof as a table**"), "{text}");
+    wording::record(&text);
     assert!(text.contains("| 6 GiB | 1 vCPU | 3 | 1 | 3 |"), "{text}");
-    assert!(text.contains("Needed 3, possible 2."), "{text}");
 }
 
 #[test]
 fn what_cannot_be_exported_is_explained() {
+    let _wording = wording::snapshot!();
     let why = |plan: &Plan, kind| why_none(plan, kind, Effort::QUICK);
-    assert_eq!(
-        why(&Plan::empty("", PlatformId::Proxmox), "placement"),
-        "The plan has errors: “headroom assess” says which."
-    );
+    wording::record(&why(&Plan::empty("", PlatformId::Proxmox), "placement"));
     let sentence = why(&plan(PlatformId::Proxmox), "growth");
-    assert!(sentence.ends_with("it has nothing to tell."), "{sentence}");
+    wording::record(&sentence);
+}
+
+/// The text content of an SVG file, one element per line.
+fn labels(svg: &str) -> String {
+    let texts = svg
+        .split('<')
+        .filter_map(|tag| Some(tag.split_once('>')?.1.trim()));
+    texts
+        .filter(|text| !text.is_empty())
+        .collect::<Vec<_>>()
+        .join("\n")
 }

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use test_support::arbitrary;
 use test_support::plain::plain;
+use test_support::wording;
 
 const DOCUMENTATION: &str = include_str!("../../../../docs/report.md");
 
@@ -104,10 +105,14 @@ fn a_value_in_force_names_its_origin() {
 
 #[test]
 fn the_votes_of_a_cluster_are_reported() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 3], &[(8, 0), (8, 1)]);
     let quorum = |plan: &Plan| report_of(plan)["answers"]["failoverCapacity"]["quorum"].take();
+    let mut found = quorum(&plan);
+    let sentence = found.as_object_mut().unwrap().remove("sentence").unwrap();
+    wording::check(sentence.as_str().unwrap(), &["3", "2"]);
     assert_eq!(
-        quorum(&plan),
+        found,
         json!({
             "votes": 3,
             "needed": 2,
@@ -115,9 +120,6 @@ fn the_votes_of_a_cluster_are_reported() {
             "survivedOneAfterAnother": 2,
             "survivedIfWitnessElsewhere": 1,
             "oneSurvivedWithoutWitness": true,
-            "sentence": "3 votes (3 hosts and a disk), of which 2 must be left; after each failure \
-                they are given out anew. The votes survive the loss of any 1 host at once, and of \
-                any 2 hosts one after another.",
         })
     );
     plan.platform = PlatformId::Vsphere8;

@@ -5,9 +5,11 @@ use headroom::model::{Service, Takeover};
 use serde_json::json;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 #[test]
 fn services_and_checks_are_reported_with_advice() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 3], &[(8, 0), (8, 1)]);
     plan.services.push(Service {
         name: "Shop".to_owned(),
@@ -49,7 +51,7 @@ fn services_and_checks_are_reported_with_advice() {
     let checks = found["checks"].as_array().unwrap();
     let monitored = checks.iter().find(|check| check["code"] == "S3").unwrap();
     assert_eq!(monitored["state"], "notTold");
-    assert_eq!(monitored["found"], "not told of Shop");
+    wording::check(monitored["found"].as_str().unwrap(), &["Shop"]);
     assert_eq!(monitored["place"]["kind"], "service");
     assert_eq!(monitored["place"]["field"], "services[].monitored");
 }

@@ -6,6 +6,7 @@ use headroom::settings::Effort;
 use headroom::units::CpuRatio;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 /// Hosts of 100 GiB with 90, 30 and 0 GiB in use.
 #[test]
@@ -39,6 +40,7 @@ fn hosts_come_below_each_level_with_few_moves() {
 /// The third host is kept free for the two others: any VM there would take the room that 92 GiB need.
 #[test]
 fn no_move_is_advised_that_costs_a_failure() {
+    let _wording = wording::snapshot!();
     let plan = plain(&[100; 3], &[(92, 0), (6, 0), (92, 1), (6, 1)]);
     let found = balance(&plan, Effort::THOROUGH).unwrap();
     assert_eq!(found.levels[0].survives, Some(1));
@@ -47,14 +49,13 @@ fn no_move_is_advised_that_costs_a_failure() {
         assert!(level.moves.is_none() && level.plan.is_none(), "{level:?}");
     }
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap();
-    let expect =
-        "h0 uses 98 % of its memory, the most of all hosts, and h2 0 %. No moves were found";
-    assert!(text.headline.starts_with(expect), "{}", text.headline);
+    wording::check(&text.headline, &["h0", "98 %", "h2", "0 %"]);
 }
 
 /// 60 vCPUs on 16 cores beside an idle host: with a limit of 4 for each core they are 94 % of what it may have.
 #[test]
 fn processors_are_a_load_where_they_have_a_limit() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[256; 2], &[(2, 0); 15]);
     for vm in &mut plan.vms {
         vm.vcpus = 4;
@@ -65,7 +66,7 @@ fn processors_are_a_load_where_they_have_a_limit() {
         (0, 375)
     );
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap().headline;
-    assert!(text.contains("Processors are not counted"), "{text}");
+    wording::record(&text);
     plan.policy.vcpus_per_core = Some(CpuRatio::from_thousandths(4_000));
     let found = balance(&plan, Effort::THOROUGH).unwrap();
     assert_eq!((found.fullest.1, found.uncounted), (94, None));
@@ -75,21 +76,15 @@ fn processors_are_a_load_where_they_have_a_limit() {
         assert!(then.fullest.1 <= level.percent, "{then:?}");
     }
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap().headline;
-    assert!(
-        text.starts_with("h0 uses 94 % of the vCPUs that it may have"),
-        "{text}"
-    );
+    wording::check_line(&text, &["h0", "94 %"]);
 }
 
 #[test]
 fn an_even_load_needs_no_move() {
+    let _wording = wording::snapshot!();
     let plan = plain(&[100; 2], &[(40, 0), (40, 1)]);
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap();
-    assert!(
-        text.headline.ends_with("no VM has to move for that."),
-        "{}",
-        text.headline
-    );
+    wording::record(&text.headline);
     // Nobody says where they run.
     let mut unknown = plan;
     unknown

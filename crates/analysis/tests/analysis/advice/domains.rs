@@ -11,6 +11,7 @@ use headroom::settings::Effort;
 use headroom::units::{DiskSpace, Memory};
 
 use test_support::sites::{roomy, sites};
+use test_support::wording;
 
 /// What must be bought for the failures that are to be tolerated: hosts, and for which domains.
 #[track_caller]
@@ -31,6 +32,7 @@ fn domain(site: usize, hosts: u32) -> (String, u32) {
 
 #[test]
 fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
+    let _wording = wording::snapshot!();
     // Six VMs of 16 GiB need two hosts of 64 GiB in each site; there is one.
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1]);
     plan.vms = vec![VmGroup {
@@ -42,14 +44,7 @@ fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
         (Some(1), Some(2), vec![domain(0, 1), domain(1, 1)])
     );
     let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
-    assert!(
-        text.headline.contains(
-            "2 more hosts of 64 GiB and 16 cores are enough for all VMs to fit while any 1 fault \
-             domain may fail: 1 for site0 and 1 for site1; 1 is proved too few in these fault domains."
-        ),
-        "{}",
-        text.headline
-    );
+    wording::check(&text.headline, &["2", "64 GiB", "16", "site0", "site1"]);
     // No single host is large enough: the other site has to carry everything alone.
     let smallest = purchases(&plan, 1, Effort::THOROUGH).unwrap().smallest;
     assert!(smallest.unwrap().is_impossible());
@@ -75,7 +70,7 @@ fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
     // Both can only fail if there is a third, and then each of the three has to carry everything alone.
     let both = purchases(&plan, 2, Effort::THOROUGH).unwrap();
     let enough = both.classes[0].hosts.above.as_ref().unwrap();
-    let new = ("a new fault domain".to_owned(), 2);
+    let new = (new_domain(&enough.tried.domains), 2);
     assert_eq!(
         (enough.number, enough.tried.domains.as_slice()),
         (4, [domain(0, 1), domain(1, 1), new].as_slice())
@@ -85,6 +80,7 @@ fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
 /// Three VMs that must not share a rack, and three racks: when one fails, a fourth has to be there.
 #[test]
 fn a_new_fault_domain_is_bought_for_where_no_number_in_the_others_is_enough() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[2, 1, 1]);
     plan.vms = vec![VmGroup {
         count: 3,
@@ -94,7 +90,7 @@ fn a_new_fault_domain_is_bought_for_where_no_number_in_the_others_is_enough() {
     }];
     let (below, above, domains) = bought(&plan);
     assert_eq!((below, above), (Some(0), Some(1)));
-    assert_eq!(domains.last(), Some(&("a new fault domain".to_owned(), 1)));
+    assert_eq!(domains.last(), Some(&(new_domain(&domains), 1)));
     let first = &next(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(first.steps.as_slice(), [Step::Buy(_)]));
     assert!(first.then.is_settled());
@@ -134,6 +130,7 @@ fn no_host_is_bought_for_a_storage_that_stands_in_a_site() {
 /// The first pool stands in a third place already.
 #[test]
 fn the_pool_that_fails_with_a_site_is_named() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[2, 2]);
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.place = Some(WitnessPlace::Elsewhere);
@@ -154,23 +151,17 @@ fn the_pool_that_fails_with_a_site_is_named() {
     let next = next(&plan, Effort::THOROUGH).unwrap();
     assert!(next.actions[0].then.survives(1));
     let text = headroom::report::advice::next(&next).headline;
-    assert!(
-        text.starts_with("Put “Archive” in a third place, or"),
-        "{text}"
-    );
+    wording::check_line(&text, &["Archive"]);
 }
 
 #[test]
 fn hosts_are_bought_for_votes_as_well() {
+    let _wording = wording::snapshot!();
     // Room for everything, but two votes: a third host makes it three.
     let plan = roomy(PlatformId::Proxmox, 2);
     assert_eq!(bought(&plan), (Some(0), Some(1), Vec::new()));
     let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
-    let rows = format!("{:?}", text.blocks);
-    assert!(
-        rows.contains("There is room, but the votes do not survive it."),
-        "{rows}"
-    );
+    wording::record_advice(&text);
 }
 
 /// Nine VMs fill three hosts. Two more in two of three racks are enough, or a single one in a fourth.
@@ -193,4 +184,12 @@ fn what_to_do_next_has_each_purchase_that_is_told() {
         assert_eq!((bought[0].hosts(), &bought[0].domains), (hosts, told));
         assert!(action.then.survives(1));
     }
+}
+
+/// The name of the last fault domain, which must not be one of the plan.
+fn new_domain(domains: &[(String, u32)]) -> String {
+    let (name, _) = domains.last().unwrap();
+    assert!(!name.starts_with("site"), "{name}");
+    wording::record(name);
+    name.clone()
 }

@@ -7,6 +7,7 @@ use headroom::settings::Effort;
 use crate::advice::smallest::smallest;
 use crate::advice::{check_hosts, is_proved};
 use test_support::plain::plain;
+use test_support::wording;
 
 #[test]
 fn as_many_hosts_are_bought_as_the_failures_leave_too_few() {
@@ -36,6 +37,7 @@ fn nothing_is_bought_where_it_holds_already() {
 /// VMs and the size of a host, but no host yet.
 #[test]
 fn a_plan_without_hosts_is_told_how_many_it_needs() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16], &[(8, 0); 5]);
     plan.hosts[0].count = 0;
     for vm in &mut plan.vms {
@@ -56,16 +58,13 @@ fn a_plan_without_hosts_is_told_how_many_it_needs() {
         [(Some(3), Some(4)), (Some(4), Some(5))]
     );
     let text = headroom::report::advice::hosts(headroom::report::Loss::of_plan(&plan), &needed);
-    assert!(
-        text.headline.starts_with("4 hosts of 16 GiB and"),
-        "{}",
-        text.headline
-    );
+    wording::check(&text.headline, &["4", "16 GiB"]);
 }
 
 /// Each kind of host that is for sale is answered, wherever the answer is read.
 #[test]
 fn hosts_for_sale_are_all_answered_in_every_format() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16, 32], &[(8, 0); 5]);
     for host in &mut plan.hosts {
         host.count = 0;
@@ -91,13 +90,7 @@ fn hosts_for_sale_are_all_answered_in_every_format() {
     let markdown = headroom::format::export::exported(&plan, "report", Effort::INTERACTIVE)
         .unwrap()
         .text;
-    for part in [
-        "## Hosts needed",
-        "3 hosts of 32 GiB",
-        "Of 16 GiB and 16 cores it takes 4 hosts",
-    ] {
-        assert!(markdown.contains(part), "{part}: {markdown}");
-    }
+    wording::check(&markdown, &["32 GiB", "16 GiB"]);
 }
 
 /// Each of two sites has to hold four VMs of 8 GiB by itself, on two hosts.
@@ -121,6 +114,7 @@ fn a_plan_without_hosts_is_told_how_many_each_site_needs() {
 /// hosts that are needed, either may fail only with a witness, which nobody has told.
 #[test]
 fn it_is_said_where_a_new_host_stands_and_what_is_assumed() {
+    let _wording = wording::snapshot!();
     let text = |plan: &Plan| {
         let all = hosts_to_buy(plan, Effort::THOROUGH);
         headroom::report::advice::hosts(headroom::report::Loss::of_plan(plan), &all).headline
@@ -130,14 +124,12 @@ fn it_is_said_where_a_new_host_stands_and_what_is_assumed() {
         host.site = Some(site.to_owned());
     }
     let said = text(&plan);
-    assert!(said.contains("may fail: 1 for south;"), "{said}");
+    wording::check(&said, &["south"]);
     let mut bare = plain(&[16], &[(2, 0)]);
     bare.hosts[0].count = 0;
     bare.vms[0].current_hosts.clear();
     let said = text(&bare);
-    assert!(said.starts_with("2 hosts of 16 GiB"), "{said}");
-    let assumed = "The plan names no witness, and one is assumed (disk).";
-    assert!(said.contains(assumed), "{said}");
+    wording::check(&said, &["2", "16 GiB"]);
 }
 
 /// Of 104 GiB, 96 find room after the loss of a large host: one more of either size is enough.

@@ -11,7 +11,7 @@ use headroom::settings::Effort;
 
 use crate::advice::EFFORT;
 use test_support::plain::{answers, plain};
-use test_support::tables::tables;
+use test_support::wording;
 
 fn moves(plan: &Plan) -> (Answers, Moves) {
     let answers = answers(plan);
@@ -51,37 +51,23 @@ fn pairs_stay_in_two_sites() {
 /// 22 GiB on two hosts of 16 survive neither, and yet a host in maintenance can be emptied.
 #[test]
 fn who_is_on_a_host_in_maintenance_leaves_it_though_no_failure_is_survived() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16; 3], &[(14, 0), (4, 1), (4, 2)]);
     plan.hosts[2].state = HostState::Maintenance;
     let (answers, moves) = moves(&plan);
     assert!(moves.steps.len() == 1 && moves.refuted.is_some());
     let text = in_words(&answers.cluster, &Advice::Moves(moves));
     assert_eq!(text.status, Status::Broken);
-    let expected = "After 1 move every VM is where it may be and has room. No placement survives";
-    assert!(text.headline.starts_with(expected), "{}", text.headline);
+    wording::record(&text.headline);
 }
 
 /// Two large VMs and two small ones: with one host kept empty any may fail, and an even spread is offered as well.
 #[test]
 fn an_even_spread_is_offered_beside_an_empty_host() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 3], &[(40, 0), (40, 1), (20, 0), (20, 1)]);
     plan.vms[2].possible_owners = vec!["h0".to_owned(), "h1".to_owned()];
     let text = advice(&plan, "moves", EFFORT).unwrap();
-    let ways = tables(&text)
-        .into_iter()
-        .find(|table| table.caption.starts_with("Placements to choose from"))
-        .unwrap();
-    let names: Vec<String> = ways
-        .rows
-        .iter()
-        .map(|row| row.texts()[0].to_string())
-        .collect();
-    assert!(
-        names.iter().any(|name| name.ends_with("kept empty")),
-        "{names:?}"
-    );
-    assert!(
-        names.iter().any(|name| name == "Spread evenly"),
-        "{names:?}"
-    );
+    // The table of placements offers an even one and one that keeps a host empty.
+    wording::record_advice(&text);
 }

@@ -11,6 +11,7 @@ use headroom::settings::Effort;
 use headroom::units::{BitRate, DiskSpace, Percent};
 
 use test_support::plain::plain;
+use test_support::wording;
 
 /// Three hosts of which two may fail by their memory, with a few small VMs.
 fn roomy() -> Plan {
@@ -24,7 +25,7 @@ fn list(plan: &Plan) -> Next {
 
 /// The first action is this one alone, mends all, and is told first; the plan asks for nothing else then.
 #[track_caller]
-fn is_mended(plan: &Plan, mend: &Mend, told: &str) -> Plan {
+fn is_mended(plan: &Plan, mend: &Mend, values: &[&str]) -> Plan {
     let next = list(plan);
     assert!(!next.now.is_settled());
     let first = &next.actions[0];
@@ -35,7 +36,7 @@ fn is_mended(plan: &Plan, mend: &Mend, told: &str) -> Plan {
     assert!(first.then.is_settled(), "{:?}", first.then.lacks);
     assert!(next.actions.iter().all(|action| !buys(action)));
     let text = report::advice::next(&next);
-    assert!(text.headline.starts_with(told), "{}", text.headline);
+    wording::check(&text.headline, values);
     first.plan.clone()
 }
 
@@ -47,19 +48,21 @@ fn buys(action: &Action) -> bool {
 /// Two hosts may fail as long as the disk is there; with votes it is one, which is what is asked for.
 #[test]
 fn hosts_vote_where_a_disk_alone_did() {
+    let _wording = wording::snapshot!();
     let mut plan = roomy();
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
-    let mended = is_mended(&plan, &Mend::HostsVote, "Have the hosts vote");
+    let mended = is_mended(&plan, &Mend::HostsVote, &[]);
     assert_eq!(mended.policy.quorum, None);
 }
 
 #[test]
 fn hosts_with_the_disks_are_connected_faster() {
+    let _wording = wording::snapshot!();
     let mut plan = roomy();
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     let speed = Mend::LinkSpeed(BitRate::from_gigabits(10));
-    is_mended(&plan, &speed, "Connect the hosts with 10 Gbit/s");
+    is_mended(&plan, &speed, &["10 Gbit/s"]);
 }
 
 fn guests(shared_disk: SharedDisk) -> Plan {
@@ -76,28 +79,25 @@ fn guests(shared_disk: SharedDisk) -> Plan {
 
 #[test]
 fn guests_share_a_disk_from_which_others_take_over() {
+    let _wording = wording::snapshot!();
     let mut plan = guests(SharedDisk::PassThrough);
     for vm in &mut plan.vms[..2] {
         vm.anti_affinity = Some("finance".to_owned());
     }
     let disk = Mend::SharedDisk(SharedDisk::VhdSet, vec![0]);
-    let told = "Have the nodes of Finance share a VHD set.";
-    let mended = is_mended(&plan, &disk, told);
+    let mended = is_mended(&plan, &disk, &["Finance", "VHD"]);
     assert_eq!(mended.services[0].shared_disk, Some(SharedDisk::VhdSet));
     // A physical server reaches no file of the hosts.
     plan.services[0].elsewhere = Some(1);
     plan.services[0].physical = Some(1);
     let disk = Mend::SharedDisk(SharedDisk::Iscsi, vec![0]);
-    is_mended(
-        &plan,
-        &disk,
-        "Have the nodes of Finance share a LUN by iSCSI.",
-    );
+    is_mended(&plan, &disk, &["Finance", "iSCSI"]);
 }
 
 /// Nothing is lacking while they happen to run apart; the rule is advised before a host for one more failure.
 #[test]
 fn guests_that_only_happen_to_be_apart_get_a_rule() {
+    let _wording = wording::snapshot!();
     let next = list(&guests(SharedDisk::VhdSet));
     assert!(next.now.is_settled());
     let first = &next.actions[0];
@@ -109,7 +109,7 @@ fn guests_that_only_happen_to_be_apart_get_a_rule() {
     let rules: Vec<Option<&str>> = rules.collect();
     assert_eq!(rules, [Some("Finance"), Some("Finance"), None]);
     let text = report::advice::next(&next).headline;
-    assert!(text.contains("Besides: Keep the VMs of Finance"), "{text}");
+    wording::check(&text, &["Finance"]);
 }
 
 /// Four VMs on two hosts, of which two are enough: no rule can part them all, and none is needed.
@@ -156,12 +156,13 @@ fn a_service_hides_no_rule_that_is_broken() {
 /// Each host runs 12 of 32 GiB: while two of four are out, the others are full, and while one is, one more may fail.
 #[test]
 fn no_more_hosts_are_patched_at_once_than_is_safe() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[32; 4], &[(12, 0), (12, 1), (12, 2), (12, 3)]);
     plan.policy.witness = Some(Witness::Cloud);
     plan.operations.hosts_at_once = Some(2);
     let next = list(&plan);
     assert_eq!(next.now.lacks, [Lack::Night]);
-    let mended = is_mended(&plan, &Mend::PatchSafely, "Patch no more hosts at once");
+    let mended = is_mended(&plan, &Mend::PatchSafely, &[]);
     assert_eq!(mended.operations.hosts_at_once, None);
 }
 
@@ -220,6 +221,7 @@ fn sites_get_hosts_and_a_witness_in_a_third_place() {
 /// 12 VMs of 4 GiB fill two of three hosts of 32 to 48 of 64 GiB; at 10 % a month there are 17 in month 4.
 #[test]
 fn growth_says_when_a_host_has_to_be_bought() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[32; 3], &[(4, 0); 12]);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     plan.growth_per_month = Some(Percent::new(10));
@@ -231,13 +233,13 @@ fn growth_says_when_a_host_has_to_be_bought() {
     };
     assert_eq!((*month, bought[0].count), (4, 1));
     let text = report::advice::next(&next).headline;
-    let expect = "As VMs become more, not all have room in month 4 while any 1 host may fail: buy 1 host of 32 GiB and 16 cores";
-    assert!(text.contains(expect), "{text}");
+    wording::check_line(&text, &["4", "32 GiB", "16"]);
 }
 
 /// Four disks of 100 GB on a SAN of 450 GB, and 10 % more VMs a month: in month 3 there is a fifth one.
 #[test]
 fn storage_outside_the_hosts_is_enlarged_before_it_is_full() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[32; 3], &[(4, 0); 4]);
     for vm in &mut plan.vms {
         vm.current_hosts.clear();
@@ -248,18 +250,18 @@ fn storage_outside_the_hosts_is_enlarged_before_it_is_full() {
     plan.storage.usable = Some(DiskSpace::from_gigabytes(450));
     plan.growth_per_month = Some(Percent::new(10));
     let text = report::advice::next(&list(&plan)).headline;
-    let expect = "their disks have no room in month 3: enlarge the storage to 500 GB before.";
-    assert!(text.contains(expect), "{text}");
+    wording::check_line(&text, &["3", "500 GB"]);
     // Now it is full already.
     plan.storage.usable = Some(DiskSpace::from_gigabytes(350));
     let text = report::advice::next(&list(&plan)).headline;
-    assert!(text.starts_with("Enlarge the storage to 400 GB."), "{text}");
+    wording::check_line(&text, &["400 GB"]);
 }
 
 /// Three hosts with a copy each, of which 75 % may be written: 4.5 TB take six drives of 1 TB in each, and the four VMs
 /// of some month eight.
 #[test]
 fn drives_are_added_where_those_of_the_hosts_are_full() {
+    let _wording = wording::snapshot!();
     let mut plan = roomy();
     plan.platform = PlatformId::Proxmox;
     for vm in &mut plan.vms {
@@ -275,32 +277,22 @@ fn drives_are_added_where_those_of_the_hosts_are_full() {
     let first = &full.actions[0];
     assert!(first.then.is_settled() && first.plan.storage.drives == Some(6));
     let text = report::advice::next(&full).headline;
-    assert!(
-        text.starts_with("Add 2 drives to each host that holds data."),
-        "{text}"
-    );
+    wording::check_line(&text, &["2"]);
     let mut plan = first.plan.clone();
     plan.growth_per_month = Some(Percent::new(10));
     let text = report::advice::next(&list(&plan)).headline;
-    assert!(
-        text.contains(": add 2 drives to each host that holds data before."),
-        "{text}"
-    );
+    wording::check_line(&text, &["2"]);
 }
 
 /// Four processors are the most for a VM there, whatever fails.
 #[test]
 fn limits_of_the_platform_are_something_to_do() {
+    let _wording = wording::snapshot!();
     let mut plan = roomy();
     plan.platform = PlatformId::HyperV2008R2;
     plan.vms[1].vcpus = 8;
     let text = report::advice::next(&list(&plan)).headline;
-    for part in [
-        "Nothing has to be done for failures: ",
-        "supports 4. Make the VM smaller",
-    ] {
-        assert!(text.contains(part), "{text}");
-    }
+    wording::check(&text, &["4"]);
 }
 
 /// Services of two VMs each, by the numbers of these.
@@ -328,12 +320,12 @@ fn ruled(plan: &Plan) -> Vec<Vec<usize>> {
 
 #[test]
 fn many_services_get_their_rules_in_one_line() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 3], &[(4, 0), (4, 1), (4, 2), (4, 0)]);
     pairs(&mut plan, &[[0, 1], [2, 3]]);
     assert_eq!(ruled(&plan), [[0, 1]]);
     let text = report::advice::next(&list(&plan)).headline;
-    let told = "Keep the VMs of each of s0 and s2 apart by a rule";
-    assert!(text.contains(told), "{text}");
+    wording::check_line(&text, &["s0", "s2"]);
     // A VM of two services can have the rule of either.
     pairs(&mut plan, &[[0, 1], [1, 2]]);
     assert_eq!(ruled(&plan), [[0], [1]]);
@@ -356,13 +348,13 @@ fn in_two_sites(hosts: usize, vms: &[(u64, usize)]) -> Plan {
 /// Any host may fail, but 144 GiB take three hosts in the site that is left, and each has two.
 #[test]
 fn hosts_are_bought_for_sites_though_only_a_check_asks_for_their_loss() {
+    let _wording = wording::snapshot!();
     let vms: Vec<(u64, usize)> = (0..9).map(|vm| (16, vm % 4)).collect();
     let next = list(&in_two_sites(4, &vms));
     assert!(next.now.survives(1) && !next.now.is_settled());
     assert!(next.actions[0].then.is_settled());
     let text = report::advice::next(&next).headline;
-    let told = "Buy 2 hosts of 64 GiB and 16 cores: 1 for north and 1 for south.";
-    assert!(text.starts_with(told), "{text}");
+    wording::check_line(&text, &["2", "64 GiB", "16", "north", "south"]);
     let hosts = &next.actions[0].plan.hosts;
     assert!(
         hosts

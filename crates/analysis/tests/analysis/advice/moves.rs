@@ -16,6 +16,7 @@ use headroom::settings::Effort;
 use headroom::units::{CpuRatio, Memory};
 
 use test_support::oracle::{Case, Oracle, Random};
+use test_support::wording;
 
 fn answers(plan: &Plan) -> Answers {
     assess(plan, Effort::THOROUGH).answers.unwrap()
@@ -175,46 +176,26 @@ fn text(plan: &Plan) -> MovesText {
 
 #[test]
 fn the_sentences_say_what_is_proved() {
+    let _wording = wording::snapshot!();
     let safe = text(&cluster(&[(8, &[4]), (8, &[4])]));
-    let expected = "No VM has to move: the cluster survives any loss of 1 host.";
-    assert_eq!(
-        (safe.status, safe.headline.as_str()),
-        (Status::Ok, expected)
-    );
+    assert_eq!(safe.status, Status::Ok);
+    wording::record(&safe.headline);
     let two = text(&cluster(&[
         (16, &[12]),
         (16, &[2, 2, 2, 2]),
         (16, &[2, 2, 2, 2]),
     ]));
-    assert_eq!(
-        two.headline,
-        "After 2 moves the cluster survives any loss of 1 host; fewer are not enough."
-    );
-    assert_eq!(
-        two.why.unwrap(),
-        "v0-0x needs room on another host to restart; at least 2 VMs must leave before there is \
-         so much."
-    );
-    assert!(
-        two.times
-            .unwrap()
-            .starts_with("One after another the migrations take ")
-    );
+    wording::check(&two.headline, &["2"]);
+    wording::check(&two.why.unwrap(), &["v0-0x", "2"]);
+    wording::record(&two.times.unwrap());
     assert_eq!(two.notes, Vec::<String>::new());
     assert_eq!((two.rows.len(), two.rows[1].step.as_str()), (2, "2"));
     let impossible = text(&cluster(&[(8, &[5]), (8, &[5])]));
     assert_eq!(impossible.status, Status::Broken);
-    assert!(
-        impossible
-            .headline
-            .starts_with("Moving VMs does not help. ")
-    );
+    wording::record(&impossible.headline);
     let mut silent = cluster(&[(8, &[4, 2]), (8, &[4])]);
     silent.vms[1].current_hosts.clear();
-    assert_eq!(
-        text(&silent).headline,
-        "The plan names no host for 1 of its 3 VMs, so no moves can be planned."
-    );
+    wording::check(&text(&silent).headline, &["3"]);
 }
 
 #[test]
@@ -455,6 +436,7 @@ fn towards(plan: &Plan, hosts: &[u32]) -> (Answers, Moves) {
 /// 8 GiB on each of two hosts change places; the third one has 8 for a while.
 #[test]
 fn vms_change_places_by_way_of_a_third_host() {
+    let _wording = wording::snapshot!();
     let plan = cluster(&[(8, &[8]), (8, &[8]), (8, &[])]);
     let (answers, moves) = towards(&plan, &[1, 0]);
     let steps: Vec<[u32; 3]> = moves
@@ -465,10 +447,7 @@ fn vms_change_places_by_way_of_a_third_host() {
     assert_eq!(steps, [[0, 0, 2], [1, 1, 0], [0, 2, 1]]);
     let advice = Advice::Moves(moves);
     let text = report::moves::moves(&answers.cluster, &advice);
-    assert_eq!(
-        text.notes,
-        ["There is no room before others have left: v0-0x goes to h1x by way of h2x."]
-    );
+    wording::check(&text.notes.join("\n"), &["v0-0x", "h1x", "h2x"]);
     // Without a third host there is no way.
     let (_, moves) = towards(&cluster(&[(8, &[8]), (8, &[8]), (7, &[])]), &[1, 0]);
     assert_eq!((moves.steps.len(), moves.stuck.len()), (0, 2));

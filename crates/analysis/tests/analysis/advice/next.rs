@@ -16,6 +16,7 @@ use test_support::arbitrary;
 use test_support::laws::{clusters, tamed};
 use test_support::plain::plain;
 use test_support::sites::{in_site, sites};
+use test_support::wording;
 
 /// What is to be done, and how many failures are survived now.
 #[track_caller]
@@ -336,6 +337,7 @@ fn data_in_two_places_take_a_witness_of_their_own() {
 /// there they leave room, and the copy that is left on h1 is still a copy.
 #[test]
 fn who_moves_to_its_copy_leaves_one_behind() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16; 3], &[(10, 0), (10, 1)]);
     for (vm, copy) in plan.vms.iter_mut().zip(["h1", "h2"]) {
         vm.copies_on = vec![copy.to_owned()];
@@ -350,12 +352,7 @@ fn who_moves_to_its_copy_leaves_one_behind() {
     );
     assert_eq!(survives(first), Some(1));
     let text = headroom::report::advice::next(&next);
-    assert!(
-        text.headline
-            .starts_with("Move v1 from h1 to h2, and its copy to h1."),
-        "{}",
-        text.headline
-    );
+    wording::check(&text.headline, &["v1", "h1", "h2"]);
 }
 
 /// The failing case is printed; a file of seeds would tell less than a scenario.

@@ -9,6 +9,7 @@ use headroom::validate::check;
 
 use test_support::plain::plain;
 use test_support::sites::{in_site, sites};
+use test_support::wording;
 
 fn names(plan: &Plan) -> Vec<String> {
     off(plan, Effort::THOROUGH).unwrap().hosts
@@ -17,6 +18,7 @@ fn names(plan: &Plan) -> Vec<String> {
 /// Four VMs of 30 GiB fill two hosts of 64 GiB, and one more host may fail.
 #[test]
 fn as_many_are_off_as_room_allows() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 5], &[(30, 0), (30, 1), (30, 2), (30, 3)]);
     plan.platform = PlatformId::KvmPacemaker;
     plan.policy.witness = Some(Witness::None);
@@ -30,9 +32,9 @@ fn as_many_are_off_as_room_allows() {
     assert!(check(&then).problems.iter().all(|one| one.code.0 != 1013));
     // 16 cores: 100 W when idle and 40 % for cooling, 10 hours on 365 days: 0.5 MWh a host.
     assert_eq!(found.watts, 2 * 140);
-    let text = format!("{:?}", advice(&plan, "off", Effort::THOROUGH).unwrap());
-    assert!(text.contains("2 of 5 hosts may be off at night"), "{text}");
-    assert!(text.contains("\"1 MWh\""), "{text}");
+    let text = advice(&plan, "off", Effort::THOROUGH).unwrap();
+    wording::check(&text.headline, &["2", "5"]);
+    assert!(format!("{text:?}").contains("\"1 MWh\""), "{text:?}");
 }
 
 /// Proxmox counts the votes of hosts that are off: three of five are a majority, and none of them may fail then.
@@ -68,20 +70,15 @@ fn each_site_keeps_as_much_as_the_other() {
 /// Nobody has told whether a site takes the storage along: no host that is on or off changes that.
 #[test]
 fn what_depends_on_a_place_does_so_with_all_hosts_on() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::HyperV2022, &[2, 2]);
     plan.policy.witness = Some(Witness::Cloud);
     plan.storage.kind = Some(StorageKind::External);
-    let told = |plan: &Plan, topic| format!("{:?}", advice(plan, topic, Effort::INTERACTIVE));
-    let text = told(&plan, "off");
-    let why = "With all hosts on, the cluster goes on only if the storage stands in a third place.";
-    assert!(text.contains(why), "{text}");
-    assert!(!told(&plan, "next").contains("at least any"));
+    let told = |plan: &Plan, topic| advice(plan, topic, Effort::INTERACTIVE).unwrap();
+    wording::record_advice(&told(&plan, "off"));
+    wording::record_advice(&told(&plan, "next"));
     plan.storage.place = in_site(0);
-    let text = told(&plan, "off");
-    assert!(
-        text.contains("With all hosts on, the data survive none."),
-        "{text}"
-    );
+    wording::record_advice(&told(&plan, "off"));
 }
 
 /// Of five hosts three may be off, but not those that a VM needs because it cannot restart anywhere else.
@@ -108,13 +105,12 @@ fn hosts_that_few_others_can_stand_in_for_stay_on() {
 /// Microsoft's table has other numbers for clusters that SCVMM has made; Windows Server 2008 parks no cores.
 #[test]
 fn what_scvmm_does_depends_on_who_made_the_cluster() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 6], &[(8, 0)]);
-    let told = |plan: &Plan| format!("{:?}", advice(plan, "off", Effort::INTERACTIVE));
-    let text = told(&plan);
-    let expect = "would switch off 1 host at most, 2 if it has made the cluster. Hosts that stay on may park";
-    assert!(text.contains(expect), "{text}");
+    let told = |plan: &Plan| advice(plan, "off", Effort::INTERACTIVE).unwrap();
+    wording::record_advice(&told(&plan));
     plan.platform = PlatformId::HyperV2008;
-    assert!(!told(&plan).contains("park"));
+    wording::record_advice(&told(&plan));
 }
 
 /// Members of a group keep their names when others of it are off.
@@ -138,25 +134,19 @@ fn a_group_is_divided_by_its_members() {
 /// Copies on hosts that are off are missing: where hosts hold the disks, nobody knows how many may be off.
 #[test]
 fn nothing_is_promised_about_disks_that_nobody_has_told_of() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 6], &[(8, 0)]);
     let told = |plan: &Plan| advice(plan, "off", Effort::INTERACTIVE).unwrap().headline;
-    let untold = "the plan does not say what holds the disks of the VMs.";
-    assert!(told(&plan).contains(untold));
+    wording::record(&told(&plan));
     for platform in [PlatformId::NutanixAhv, PlatformId::AzureLocal] {
         plan.platform = platform;
         plan.storage.kind = None;
         let text = told(&plan);
-        assert!(
-            text.contains("may be off while any 1 host may fail is not known"),
-            "{text}"
-        );
+        wording::record(&text);
         plan.storage.kind = Some(StorageKind::External);
         plan.storage.place = Some(WitnessPlace::Elsewhere);
         let text = told(&plan);
-        assert!(
-            text.contains("of 6 hosts may be off") && !text.contains("the plan does not"),
-            "{text}"
-        );
+        wording::check(&text, &["6"]);
     }
 }
 
@@ -182,8 +172,9 @@ fn a_site_whose_witness_is_needed_is_not_switched_off() {
 
 #[test]
 fn a_reason_keeps_the_name_that_it_begins_with() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 3], &[(8, 0)]);
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
     let text = advice(&plan, "off", Effort::THOROUGH).unwrap().headline;
-    assert!(text.contains(". v0 may run on no host"), "{text}");
+    wording::check_line(&text, &["v0"]);
 }

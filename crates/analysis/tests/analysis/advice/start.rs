@@ -11,6 +11,7 @@ use proptest::prelude::*;
 
 use crate::advice::laws_tried;
 use test_support::plain::plain;
+use test_support::wording;
 
 fn of(gib: u64) -> Option<ProbeVm> {
     Some(ProbeVm {
@@ -21,6 +22,7 @@ fn of(gib: u64) -> Option<ProbeVm> {
 
 #[test]
 fn the_emptiest_host_has_most_stars_and_one_that_costs_a_failure_has_none() {
+    let _wording = wording::snapshot!();
     // After 6 GiB more there are left: 8 of 32, 22 of 32, 4 of 16 GiB.
     let mut plan = plain(&[32, 32, 16], &[(18, 0), (4, 1), (6, 2)]);
     plan.probe = of(6);
@@ -40,11 +42,7 @@ fn the_emptiest_host_has_most_stars_and_one_that_costs_a_failure_has_none() {
         ]
     );
     let text = advice(&plan, "start", Effort::THOROUGH).unwrap();
-    assert_eq!(
-        text.headline,
-        "A new VM of 6 GiB and 1 vCPU starts best on h1, and on h0 if hosts are to be filled. Then: \
-         Survives any 1 of 3 hosts."
-    );
+    wording::check(&text.headline, &["6 GiB", "h1", "h0", "3"]);
     let to_fill = found.hosts.iter().map(|start| start.stars_to_fill);
     assert_eq!(to_fill.collect::<Vec<_>>(), [1, 5, 5]);
     // 14 GiB: beside 18 GiB on h0 they are 32, and h1 has 28 left. On h1 they keep h0's 18 from restarting there.

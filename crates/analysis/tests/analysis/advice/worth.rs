@@ -11,6 +11,7 @@ use headroom::units::Memory;
 use headroom::validate::check;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 /// Twelve VMs of 16 GiB, which fill three hosts of 64 GiB with 16 cores.
 fn priced(outage_hour: Option<u32>) -> Plan {
@@ -79,6 +80,7 @@ fn what_costs_least_depends_on_what_an_hour_costs() {
 /// What an hour of each service costs is what an hour without all of them costs.
 #[test]
 fn services_have_the_price_that_the_cluster_lacks() {
+    let _wording = wording::snapshot!();
     let mut plan = priced(None);
     for (name, price) in [
         ("Shop", Some(4_000)),
@@ -94,15 +96,16 @@ fn services_have_the_price_that_the_cluster_lacks() {
     let of_services = worth(&plan, Effort::THOROUGH).unwrap();
     let of_cluster = worth(&priced(Some(10_000)), Effort::THOROUGH).unwrap();
     assert_eq!(of_services.levels, of_cluster.levels);
-    let text = format!("{:?}", advice(&plan, "worth", Effort::THOROUGH).unwrap());
-    assert!(text.contains("is counted as 10,000 EUR: what an hour without its services costs"));
-    assert!(!text.contains("to see what costs least"));
+    let text = advice(&plan, "worth", Effort::THOROUGH).unwrap();
+    assert!(wording::mentions(&format!("{text:?}"), &["10,000 EUR"]));
+    wording::record_advice(&text);
 }
 
 /// Four of twelve equal VMs are a third of four hosts of 10,000 in five years: 2,667 a year. A cluster of guests has a
 /// fifth one, and without any takeover one host of four is not needed.
 #[test]
 fn each_protection_costs_its_share_of_the_hosts() {
+    let _wording = wording::snapshot!();
     let mut plan = priced(None);
     plan.costs = Costs::default();
     plan.services.push(Service {
@@ -127,7 +130,9 @@ fn each_protection_costs_its_share_of_the_hosts() {
     // The sentence is the same in text and in Markdown, which have no colours.
     plan.services[0].outage_hour = Some(100);
     let table = report::services::services(&plan, &answers).unwrap();
-    assert!(format!("{table:?}").contains(": costs least"));
+    for row in &table.rows {
+        wording::record(&row.texts().join(" | "));
+    }
 }
 
 /// 24 VMs fill three of four hosts, so each may carry eight of them after a failure: four licences of Standard. That is
@@ -153,24 +158,13 @@ fn all_hosts_cost_the_same_in_both_answers() {
 
 #[test]
 fn without_prices_there_are_hosts_and_times_and_no_sum() {
+    let _wording = wording::snapshot!();
     let mut plan = priced(None);
     plan.costs = Costs::default();
     let text = advice(&plan, "worth", Effort::THOROUGH).unwrap();
-    assert!(
-        text.headline
-            .starts_with("With no spare host a VM has a downtime of "),
-        "{}",
-        text.headline
-    );
-    let text = format!("{text:?}");
-    assert!(text.contains("Enter what an hour without the cluster costs to see what costs least."));
-    assert!(text.contains(
-        "Not counted, as no price is told: the hypervisor, Windows Server and electricity."
-    ));
-    assert!(!text.contains("costs least\""));
+    wording::record_advice(&text);
     let priced = advice(&priced(Some(10_000)), "worth", Effort::THOROUGH).unwrap();
-    let expect = "1 spare host costs least: 4 hosts of 64 GiB and 16 cores, and";
-    assert!(priced.headline.starts_with(expect), "{}", priced.headline);
+    wording::check(&priced.headline, &["4", "64 GiB", "16"]);
 }
 
 /// Without the first and the third host, all twelve VMs run on the second one: licences are for that, wherever the hosts
@@ -204,11 +198,8 @@ fn not_every_loss_is_played_where_there_are_too_many() {
 
 #[test]
 fn it_is_said_how_vms_with_windows_are_spread() {
+    let _wording = wording::snapshot!();
     let mut plan = priced(Some(1_000));
     plan.costs.windows_vms = Some(4);
-    let text = format!("{:?}", advice(&plan, "worth", Effort::INTERACTIVE).unwrap());
-    assert!(
-        text.contains("of the VMs on each host it is the same share"),
-        "{text}"
-    );
+    wording::record_advice(&advice(&plan, "worth", Effort::INTERACTIVE).unwrap());
 }

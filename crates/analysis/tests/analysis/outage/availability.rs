@@ -13,6 +13,7 @@ use headroom::units::{BitRate, ByteRate};
 use super::{answers, check_seconds};
 use test_support::plain::{plain, told};
 use test_support::sites::sites;
+use test_support::wording;
 
 /// Proxmox's documentation on high availability: what each number of nines allows in a year.
 #[test]
@@ -191,11 +192,12 @@ fn what_has_no_year_says_why() {
 
 #[test]
 fn chances_are_told_in_words() {
+    let _wording = wording::snapshot!();
     assert_eq!(chance(0.0), "0");
     assert_eq!(chance(1.0), "100 %");
     assert_eq!(chance(0.0125), "1.25 %");
     assert_eq!(chance(1.0 / 48_630.0), "1 in 49,000");
-    assert_eq!(chance(1e-30), "less than 1 in 1,000,000,000,000,000");
+    wording::check(&chance(1e-30), &["1,000,000,000,000,000"]);
 }
 
 /// A disk is the witness, and stands in one of two fault domains: with that the cluster stops, so it has no year.

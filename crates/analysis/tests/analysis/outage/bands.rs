@@ -15,6 +15,7 @@ use super::{answers, check_seconds, losses};
 use test_support::arbitrary;
 use test_support::laws::{clusters, tamed};
 use test_support::plain::{plain, told};
+use test_support::wording;
 
 #[track_caller]
 fn check(found: Range, expected: [f64; 3]) {
@@ -98,16 +99,17 @@ fn the_order_may_come_sooner_and_later() {
 /// What is disputed is not said to be all that was found.
 #[test]
 fn what_is_disputed_is_said_to_be_so() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[32, 32], &[(2, 0)]);
     plan.platform = PlatformId::HyperV2022;
     let told = |plan: &Plan| {
         let text = headroom::report::advice::advice(plan, "outage", Effort::INTERACTIVE).unwrap();
-        format!("{:?}", text.blocks)
+        wording::record_advice(&text);
     };
-    const ALL: &str = "no other times found";
-    assert!(told(&plan).contains("disputed") && !told(&plan).contains(ALL));
+    // The default is disputed, so other times are listed. An entered value leaves none.
+    told(&plan);
     plan.operations.resiliency = Some(headroom::model::Resiliency::IsolateOnSpecialHeartbeat);
-    assert!(told(&plan).contains(ALL));
+    told(&plan);
 }
 
 /// What was seen on a cluster takes the place of all timers, but not of what an isolated host does.

@@ -17,6 +17,7 @@ use super::{answers, check_seconds, losses};
 use test_support::arbitrary;
 use test_support::laws::{clusters, tamed};
 use test_support::plain::plain;
+use test_support::wording;
 
 /// Four VMs on the first of two hosts, on vSphere, booting for 60 s.
 fn four() -> Plan {
@@ -159,6 +160,7 @@ fn the_worst_loss_leaves_most_down_or_takes_longest() {
 /// Two hosts in each of two sites, a VM on each host of the first.
 #[test]
 fn a_site_dies_like_a_host_with_all_its_vms_at_once() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[32, 32, 32, 32], &[(2, 0), (2, 1)]);
     plan.platform = PlatformId::Vsphere8;
     plan.policy.failure_unit = Some(FailureUnit::Site);
@@ -184,10 +186,7 @@ fn a_site_dies_like_a_host_with_all_its_vms_at_once() {
     let year = |losses: &[Timeline]| headroom::outage::availability::year(&plan, &answers, losses);
     assert_eq!(year(&losses), year(&losses[..4]));
     let text = headroom::report::operations::outage(&plan, &answers, &losses);
-    assert!(
-        text.headline
-            .starts_with("The worst site to lose is east: 2 VMs answer again")
-    );
+    wording::check(&text.headline, &["east", "2"]);
 }
 
 /// The documented timers of each platform.

@@ -14,6 +14,7 @@ use headroom::units::{BitRate, ByteRate, Memory};
 
 use super::{check, state, three};
 use test_support::plain::{answers, plain};
+use test_support::wording;
 
 /// A mirror over 20 ms is too slow; one over 2 ms is fast enough, and nobody has said that there is one. 9 GB an hour
 /// are 20 Mbit/s.
@@ -114,6 +115,7 @@ fn a_mirror_needs_a_link_that_is_short_and_wide() {
 /// Enough parts are free, but not as many on each host.
 #[test]
 fn hosts_with_other_parts_of_gpus_are_named() {
+    let _wording = wording::snapshot!();
     let mut plan = three();
     plan.vms[0].gpu_parts = 1;
     let found = |plan: &Plan| {
@@ -127,8 +129,9 @@ fn hosts_with_other_parts_of_gpus_are_named() {
     assert_eq!(found(&plan).0, State::Met);
     plan.hosts[1].gpu_parts = Some(8);
     plan.hosts[2].gpu_parts = None;
-    let expected = "h0 has 4 parts, h1 has 8 parts and h2 has none".to_owned();
-    assert_eq!(found(&plan), (State::Missing, expected));
+    let (state, text) = found(&plan);
+    assert_eq!(state, State::Missing);
+    wording::check(&text, &["h0", "4", "h1", "8", "h2"]);
     // What is out of service is no matter.
     plan.hosts[2].state = HostState::Maintenance;
     plan.hosts[1].gpu_parts = Some(4);
@@ -138,20 +141,19 @@ fn hosts_with_other_parts_of_gpus_are_named() {
 /// A drain of Windows saves VMs of low priority, though they could move while they run.
 #[test]
 fn what_does_not_move_is_named_with_the_reason() {
+    let _wording = wording::snapshot!();
     let mut plan = three();
     plan.vms[1].priority = Priority::Low;
     plan.vms[2].host_bound = true;
     let findings = readiness(&plan, &answers(&plan));
     let found = findings.iter().find(|one| one.check.code == "N4").unwrap();
-    assert_eq!(
-        found.found,
-        "v2: bound to a host; v1: low priority, for which a drain saves VMs (quick migration)"
-    );
+    wording::check(&found.found, &["v2", "v1"]);
 }
 
 /// Compatibility mode helps between generations, not between vendors, however much room there is.
 #[test]
 fn unlike_processors_lead_to_the_field_that_says_so() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64, 64], &[(8, 0)]);
     let mut check = |other: &str, mode, place: Place| {
         plan.hosts[0].processor = Some("Intel Ice Lake".to_owned());
@@ -164,10 +166,7 @@ fn unlike_processors_lead_to_the_field_that_says_so() {
             assert_eq!(found.state, State::Missing, "{code}: {other}");
         }
         let moves = findings.iter().find(|one| one.check.code == "N4");
-        assert_eq!(
-            moves.unwrap().found,
-            "v0: no other host has a processor like that of its host"
-        );
+        wording::check(&moves.unwrap().found, &["v0"]);
     };
     check("AMD Milan", true, Place::Host(1, "hosts[].processor"));
     let mode = Place::Field("policy.processorCompatibility");

@@ -9,6 +9,7 @@ use headroom::units::BitRate;
 
 use super::{state, three};
 use test_support::plain::plain;
+use test_support::wording;
 
 /// Three hosts with these ports.
 pub fn with(ports: &str) -> Plan {
@@ -131,6 +132,7 @@ fn hosts_that_hold_the_disks_need_two_fast_ports() {
 /// Four VMs for each Gbit/s: 30 VMs on three hosts are ten on each.
 #[test]
 fn faster_ports_serve_more_vms() {
+    let _wording = wording::snapshot!();
     let state_of = |change: fn(&mut Plan)| {
         let mut plan = plain(&[64; 3], &[(1, 0)]);
         plan.vms[0].count = 30;
@@ -159,10 +161,8 @@ fn faster_ports_serve_more_vms() {
     let open = state_of(|plan| plan.network.vm_ports = Some(2));
     assert_eq!(open, (Some(NotTold), true));
     let served = GuestPorts::of(&with("guests: 3 x 2.5 Gbit/s")).unwrap();
-    assert_eq!(
-        (served.vms, served.serve()),
-        (30, "30 at 7.5 Gbit/s in all".to_owned())
-    );
+    assert_eq!(served.vms, 30);
+    wording::check(&served.serve(), &["30", "7.5 Gbit/s"]);
     // Each port serves as many as it is fast; of a third one nobody knows how fast it is.
     let mut unlike = with("guests: 1 x 1 Gbit/s; guests: 1 x 10 Gbit/s");
     assert_eq!(GuestPorts::of(&unlike).unwrap().vms, 44);

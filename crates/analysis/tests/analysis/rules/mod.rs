@@ -26,6 +26,7 @@ use headroom::validate::check;
 
 use test_support::plain::plain;
 use test_support::rules::{all_reserved, ask, read, tolerating};
+use test_support::wording;
 
 /// VMware vSphere Availability 6.0.1, page 26: hosts of 9 GHz / 9 GB, 9 / 6 and 6 / 6.
 fn vsphere() -> Plan {
@@ -90,16 +91,14 @@ fn xapi_adds_hosts_that_are_off_to_the_failures_of_corosync() {
 /// 2 is left over; 4 to Y and 3 + 2 to X works.
 #[test]
 fn greedy_is_not_enough() {
+    let _wording = wording::snapshot!();
     let plan = plain(&[9, 5, 4], &[(4, 0), (3, 0), (2, 0)]);
     let xapi = ask(&plan, "xapi");
     assert_eq!(
         (xapi.says, xapi.agreement),
         (Says::No, Agreement::NoThoughYes)
     );
-    assert_eq!(
-        xapi.why,
-        "All 3 VMs of h0 restart on 2 other hosts: v0 on h2, v1 on h1 and v2 on h1."
-    );
+    wording::check(&xapi.why, &["3", "h0", "2", "v0", "h2", "v1", "h1", "v2"]);
     for rule in ["scvmm", "ganeti-global"] {
         assert_eq!(ask(&plan, rule).agreement, Agreement::NoThoughYes, "{rule}");
     }
@@ -132,6 +131,7 @@ fn every_rule_says_what_it_assumes_and_where_it_is_from() {
 /// A rule has to be asked about any two hosts, and the large ones are in different racks.
 #[test]
 fn rules_are_asked_about_as_many_hosts_as_a_fault_domain_has() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[1, 16, 16, 1], &[(8, 1), (8, 2)]);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     // Of five votes three are left without a rack, unless the disk stands in it.
@@ -143,10 +143,7 @@ fn rules_are_asked_about_as_many_hosts_as_a_fault_domain_has() {
         let asked = ask(&all_reserved(&plan), rule);
         assert_eq!((asked.says, asked.largest), (Says::No, Some(1)), "{rule}");
         assert_eq!(asked.agreement, Agreement::NoThoughYes, "{rule}");
-        assert_eq!(
-            asked.why, "It gives up the loss of h1 and h2, which do not fail together.",
-            "{rule}"
-        );
+        wording::check(&asked.why, &["h1", "h2"]);
     }
     // Two racks are all hosts; a third is more than there are.
     let cluster = |failures| check(&tolerating(&plan, failures)).cluster.unwrap();
@@ -156,10 +153,7 @@ fn rules_are_asked_about_as_many_hosts_as_a_fault_domain_has() {
     );
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let said = report::rules::rules(&answers, &compare(&plan, &answers));
-    let said = format!("{:?}", said.blocks);
-    assert!(
-        said.contains("each is asked about any 2 hosts: as many as the largest 1 fault domain")
-    );
+    wording::record_advice(&said);
 }
 
 /// Nothing to be asked about, or too much: without VMs every loss is survived that leaves a host,

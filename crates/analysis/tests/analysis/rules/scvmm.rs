@@ -6,6 +6,7 @@ use headroom::units::Memory;
 use super::four_hosts;
 use test_support::plain::plain;
 use test_support::rules::{ask, ask_with, read, tolerating};
+use test_support::wording;
 
 /// KB 3023928, R = 2. Available 15, 15, 7, 13. By slots of 8: 1 + 2, 1 + 2, 0 + 1, 1 + 2, of
 /// which the two smallest are 4 of 7. By sets: of AB slot 4, C 1 + 1 and D 3 + 2; of AC slot 8,
@@ -13,20 +14,19 @@ use test_support::rules::{ask, ask_with, read, tolerating};
 /// AC and BC 8 of 7 + 5, AD and BD 8 of 11 + 3, CD 4 of 7 + 7.
 #[test]
 fn the_four_checks_of_scvmm() {
+    let _wording = wording::snapshot!();
     let asked = ask(&four_hosts(), "scvmm");
     assert_eq!((asked.says, asked.largest), (Says::Yes, Some(2)));
     asked.has(&[
         "A and B | 15 GiB | 2 | 8 GiB | 4 GiB",
         "C | 7 GiB | 1 | 8 GiB | 8 GiB",
         "D | 13 GiB | 2 | 4 GiB | 2 GiB",
-        "slot-simple | the worst of each | 8 GiB | 7 | 4 | no",
         "slot-full | A and B | 4 GiB | 7 | 7 | yes",
         "slot-full | A and C | 8 GiB | 7 | 6 | no",
         "slot-full | A and D | 4 GiB | 7 | 7 | yes",
         "slot-full | B and C | 8 GiB | 7 | 6 | no",
         "slot-full | B and D | 4 GiB | 7 | 7 | yes",
         "slot-full | C and D | 8 GiB | 7 | 6 | no",
-        "proof-simple | the worst of each | 8 GiB | 8 GiB | 5 GiB | no",
         "proof-full | A and B | 4 GiB | 12 GiB | 12 GiB | yes",
         "proof-full | A and C | 8 GiB | 8 GiB | 12 GiB | yes",
         "proof-full | A and D | 4 GiB | 8 GiB | 14 GiB | yes",
@@ -34,14 +34,21 @@ fn the_four_checks_of_scvmm() {
         "proof-full | B and D | 4 GiB | 8 GiB | 14 GiB | yes",
         "proof-full | C and D | 8 GiB | 4 GiB | 14 GiB | yes",
     ]);
+    let lines = asked.lines.join("\n");
+    wording::check_line(&lines, &["slot-simple", "| 8 GiB | 7 | 4 | no"]);
+    wording::check_line(&lines, &["proof-simple", "| 8 GiB | 8 GiB | 5 GiB | no"]);
 }
 
 /// One failure passes all four: 3 + 3 + 1 = 7 by slots, and 8 − 8 = 0 of 7 + 5 + 0 by proof.
 #[test]
 fn one_failure_passes_every_check_of_scvmm() {
+    let _wording = wording::snapshot!();
     let asked = ask(&tolerating(&four_hosts(), 1), "scvmm");
     assert_eq!((asked.says, asked.agreement), (Says::Yes, Agreement::Right));
-    asked.has(&["slot-simple | the worst of each | 8 GiB | 7 | 7 | yes"]);
+    wording::check_line(
+        &asked.lines.join("\n"),
+        &["slot-simple", "| 8 GiB | 7 | 7 | yes"],
+    );
     let checks = asked
         .lines
         .iter()

@@ -11,6 +11,7 @@ use headroom::survival::storage::Data;
 
 use test_support::oracle::Random;
 use test_support::plain::plain;
+use test_support::wording;
 
 fn answers(plan: &Plan) -> Answers {
     assess(plan, Effort::THOROUGH).answers.unwrap()
@@ -65,20 +66,18 @@ fn after_the_moves_the_cluster_survives_also_where_groups_were_spread() {
 /// Two VMs share a host only after a move, and then no placement survives: what runs now does.
 #[test]
 fn today_s_placement_may_survive_what_no_placement_by_the_rules_does() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[12, 12, 12], &[(5, 0), (5, 1), (5, 2)]);
     plan.vms[0].possible_owners = vec!["h1".to_owned()];
     let known = answers(&plan);
     assert_eq!(known.levels[1].verdict, Verdict::Survives);
     let basis = report::placement::basis(&known.cluster, known.basis);
-    assert!(basis.contains("break rules"), "{basis}");
+    wording::record(&basis);
     let headroom::placement::Answer::Impossible(why) = &known.planned else {
         panic!("{:?}", known.planned);
     };
     let why = report::refutation(&known.cluster, why, 1);
-    assert!(
-        why.starts_with("No placement that keeps to all rules survives"),
-        "{why}"
-    );
+    wording::record(&why);
 }
 
 /// Data on the hosts are gone with the last of them.

@@ -10,6 +10,7 @@ use headroom::report::verdict;
 use headroom::settings::Effort;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 /// VMs without hosts that fill five hosts to the last GiB, so that the sixth stays empty.
 fn tight() -> Plan {
@@ -44,10 +45,12 @@ fn all_is_said_of_the_placement_that_was_found_later() {
 
 #[test]
 fn files_and_fleets_say_what_the_answer_says() {
+    let _wording = wording::snapshot!();
     let plan = tight();
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let said = verdict(&answers, &answers.levels).headline;
-    assert!(said.contains("any 1 of 6 hosts"), "{said}");
+    assert_eq!(answers.tolerated(), Some(1));
+    wording::check(&said, &["6"]);
     let file = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap().text;
     let report = file("report");
     assert!(report.contains(&said), "{report}");

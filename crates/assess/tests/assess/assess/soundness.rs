@@ -12,6 +12,7 @@ use headroom::survival::Verdict;
 use headroom::units::{CpuRatio, Memory};
 
 use test_support::plain::{answers, plain};
+use test_support::wording;
 
 /// A plan that does not say where its VMs run, and in which nothing restarts.
 fn kept_down(hosts: &[u64], vms: &[u64]) -> Plan {
@@ -94,18 +95,16 @@ fn wishes_are_granted_as_far_as_there_is_room() {
 /// Two members of a hard group on one host, as they run now.
 #[test]
 fn a_broken_rule_of_today_is_said() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[12, 12], &[(2, 0), (2, 0), (2, 1)]);
     for vm in &mut plan.vms {
         vm.anti_affinity = Some("pair".to_owned());
     }
-    for (is_hard, word) in [(true, "must"), (false, "should")] {
+    for is_hard in [true, false] {
         plan.policy.anti_affinity_is_hard = Some(is_hard);
         let problems = assess(&plan, Effort::INTERACTIVE).problems;
         let said = problems.iter().find(|problem| problem.code == Code(1042));
-        let expected = format!(
-            "“v0” and “v1” run on “h0” together, although the group “pair” {word} not share a host."
-        );
-        assert_eq!(said.unwrap().cause, expected);
+        wording::check(&said.unwrap().cause, &["v0", "v1", "h0", "pair"]);
     }
 }
 
@@ -141,15 +140,13 @@ fn what_is_bound_to_a_host_out_of_service_stays_down() {
 /// Two VMs have to leave h0, and nothing else has to move.
 #[test]
 fn a_host_in_maintenance_is_emptied_by_moves() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16, 16, 16], &[(4, 0), (4, 0), (4, 1), (4, 2)]);
     plan.hosts[0].state = HostState::Maintenance;
     let known = answers(&plan);
     assert_eq!(known.basis, Basis::Completed(2));
     let text = report::placement::basis(&known.cluster, known.basis);
-    assert_eq!(
-        text,
-        "The placement of today; 2 VMs that leave hosts in maintenance placed by Headroom."
-    );
+    wording::check(&text, &["2"]);
     let times = &known.migration;
     let advice = fewest_moves(&known.cluster, &known.planned, times, Effort::THOROUGH);
     let Advice::Moves(moves) = &advice else {
@@ -203,16 +200,14 @@ fn verdicts(plan: &Plan) -> Vec<Verdict> {
 /// enough for one that starts with 4, or for two, not for six.
 #[test]
 fn what_runs_counts_as_assigned_and_what_restarts_as_it_starts() {
+    let _wording = wording::snapshot!();
     let homes = [0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1];
     let plan = dynamic(&[10, 10], &homes, 4);
     assert_eq!(verdicts(&plan)[..2], [Verdict::Survives, Verdict::Fails]);
     let known = answers(&plan);
     let text = report::verdict(&known, &known.levels);
     let why = text.why.unwrap();
-    assert!(
-        why.contains("what they need to start, all at once"),
-        "{why}"
-    );
+    wording::record(&why);
     // One on h0: it starts with what is free on h1, to the last GiB.
     let plan = dynamic(&[10, 10], &[0, 1, 1, 1, 1, 1, 1], 4);
     assert_eq!(

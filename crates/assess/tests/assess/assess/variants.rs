@@ -6,6 +6,7 @@ use headroom::report;
 use headroom::units::Memory;
 
 use test_support::plain::{answers, plain};
+use test_support::wording;
 
 /// Two hosts of 64 GiB with so many VMs each that have 4 GiB now, and need 16 to start.
 fn dynamic(each: u64) -> Plan {
@@ -39,6 +40,7 @@ fn each_vm_that_restarts_needs_room_to_start_beside_what_the_others_keep() {
 /// Two hosts survive one only with a witness; the plan names none, so that is said beside the verdict.
 #[test]
 fn an_assumed_witness_is_named_where_it_decides() {
+    let _wording = wording::snapshot!();
     let besides = |plan: &Plan| {
         let answers = answers(plan);
         let besides = report::verdict(&answers, &answers.levels).besides;
@@ -46,10 +48,7 @@ fn an_assumed_witness_is_named_where_it_decides() {
         of_witness.collect::<Vec<String>>()
     };
     let two = plain(&[16, 16], &[(2, 0), (2, 1)]);
-    assert_eq!(
-        besides(&two),
-        ["The plan names no witness, and one is assumed (disk). Without it quorum survives none."]
-    );
+    wording::record(&besides(&two).join("\n"));
     let three = plain(&[16, 16, 16], &[(2, 0), (2, 1)]);
     assert!(besides(&three).is_empty());
 }

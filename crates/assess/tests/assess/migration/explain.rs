@@ -6,9 +6,11 @@ use headroom::outage;
 use headroom::units::{BitRate, ByteRate, Memory};
 
 use super::plan;
+use test_support::wording;
 
 #[test]
 fn every_number_of_a_vm_can_be_opened() {
+    let _wording = wording::snapshot!();
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 2);
     vm.workload.dirty_rate = Some(ByteRate::from_megabytes(5));
     let plan = plan(PlatformId::HyperV2022, &[vm]);
@@ -32,24 +34,26 @@ fn every_number_of_a_vm_can_be_opened() {
     let pinned = live
         .iter()
         .flat_map(|live| &live.inputs)
-        .find(|input| input.name.starts_with("dirty rate"));
+        .find(|input| input.value == "5 MB/s")
+        .unwrap();
     assert_eq!(
-        pinned.map(|input| (input.value.as_str(), input.origin.as_str())),
-        Some(("5 MB/s", "entered in the plan"))
+        pinned.origin,
+        headroom::settings::Origin::Pinned.to_string()
     );
+    wording::record(&format!("{}: {}", pinned.name, pinned.origin));
     assert_eq!(explain::live(&plan, 1), None);
 }
 
 #[test]
 fn a_stall_is_explained_with_what_would_help() {
+    let _wording = wording::snapshot!();
     let mut vm = VmGroup::new("vm", Memory::from_gib(64), 8);
     vm.workload.profile = WorkloadProfile::DatabaseWrite;
     let mut plan = plan(PlatformId::KvmPacemaker, &[vm]);
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     let result = explain::live(&plan, 0).map(|live| live.result);
     let result = result.unwrap_or_default();
-    assert!(result.starts_with("never ends: "), "{result}");
-    assert!(result.contains("; it converges from links of "), "{result}");
+    wording::record(&result);
 }
 
 #[test]

@@ -13,6 +13,7 @@ use proptest::prelude::*;
 use serde_json::Value;
 
 use test_support::arbitrary;
+use test_support::wording;
 
 proptest! {
     #[test]
@@ -112,73 +113,66 @@ fn amounts_are_rounded_to_the_smallest_unit() {
     );
 }
 
-fn check(text: &str, code: &str, cause: &str) {
+fn check(text: &str, code: &str, values: &[&str]) {
     let problem = document::decode(text).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
-    assert!(problem.cause.contains(cause), "{problem}");
+    wording::check(&problem.cause, values);
 }
 
 #[test]
 fn each_kind_of_wrong_text_has_its_own_sentence() {
+    let _wording = wording::snapshot!();
     let valid = document::encode(&small_plan());
-    check("", "E3007", "no text");
-    check("\u{feff} \n", "E3007", "no text");
-    check("hello", "E3002", "does not begin with “{”");
-    check("[1, 2]", "E3002", "does not begin with “{”");
-    check("{}", "E3002", "no field “format”");
-    check(r#"{"format":"tool","version":1}"#, "E3002", "“tool”");
-    check(r#"{"format":"headroom-plan"}"#, "E3002", "“version”");
-    check(&valid.replace(": 1,", ": 3,"), "E3003", "has version 3");
-    check(&valid[..valid.len() / 2], "E3001", "EOF");
-    check(
-        &valid.replace("cores", "kores"),
-        "E3001",
-        "unknown field `kores`",
-    );
-    check(&valid.replace("524288", "-1"), "E3001", "negative");
-    check(
-        &valid.replace("524288", "\"512 GiB\""),
-        "E3001",
-        "expected a number",
-    );
-    check(&valid.replace("524288", "1e300"), "E3001", "too large");
+    check("", "E3007", &[]);
+    check("\u{feff} \n", "E3007", &[]);
+    check("hello", "E3002", &["{"]);
+    check("[1, 2]", "E3002", &["{"]);
+    check("{}", "E3002", &["format"]);
+    check(r#"{"format":"tool","version":1}"#, "E3002", &["tool"]);
+    check(r#"{"format":"headroom-plan"}"#, "E3002", &["version"]);
+    check(&valid.replace(": 1,", ": 3,"), "E3003", &["3"]);
+    check(&valid[..valid.len() / 2], "E3001", &["EOF"]);
+    check(&valid.replace("cores", "kores"), "E3001", &["kores"]);
+    check(&valid.replace("524288", "-1"), "E3001", &[]);
+    check(&valid.replace("524288", "\"512 GiB\""), "E3001", &[]);
+    check(&valid.replace("524288", "1e300"), "E3001", &[]);
     // A line and a column are hard to find.
-    for (from, to, cause) in [
-        ("524288", "-1", "read: “hosts[].memoryMib” (Memory): -1 is"),
+    for (from, to, field) in [
+        ("524288", "-1", "hosts[].memoryMib"),
         (
             "\"hosts\": [",
             "\"operations\": {\"patchMinutes\": 30, \"hostMtbfHours\": \"abc\"}, \"hosts\": [",
-            "read: “operations.hostMtbfHours” (Hours between failures of a host): invalid type",
+            "operations.hostMtbfHours",
         ),
         (
             "\"vcpus\": 2",
             "\"vcpus\": 2, \"possibleOwners\": [\"node1\", 5]",
-            "read: “vms[].possibleOwners” (Only on hosts): invalid type",
+            "vms[].possibleOwners",
         ),
         (
             "\"hosts\": [",
             "\"operations\": {\"patchMinutes\": -5 }, \"hosts\": [",
-            "read: “operations.patchMinutes” (",
+            "operations.patchMinutes",
         ),
         (
             "\"hosts\": [",
             "\"storage\": {\"protection\": 0}, \"hosts\": [",
-            "“storage.protection” (Data are kept as): expected a word in quotes at line",
+            "storage.protection",
         ),
     ] {
-        check(&valid.replace(from, to), "E3001", cause);
+        check(&valid.replace(from, to), "E3001", &[field]);
     }
     check(
         &valid.replace("proxmox-ve", "bare-metal"),
         "E3004",
-        "“bare-metal”",
+        &["bare-metal"],
     );
     check(
         &valid.replace("\"memoryMib\": 1.0009765625,", ""),
         "E3005",
-        "“web1” has neither",
+        &["web1"],
     );
-    check(&" ".repeat(17 << 20), "E3006", "at most 16777216");
+    check(&" ".repeat(17 << 20), "E3006", &["16777216"]);
 }
 
 /// Hosts and VMs that every reader of lists would take over.
@@ -192,6 +186,7 @@ fn document_with(version: &str) -> String {
 
 #[test]
 fn what_says_that_it_is_a_plan_document_is_one_whatever_else_it_says() {
+    let _wording = wording::snapshot!();
     let opened = |text: &str| detect_and_open_text(text, None);
     let usual = opened(&document_with("\"version\":1,")).unwrap();
     assert_eq!(usual.plan.platform, PlatformId::Proxmox);
@@ -199,57 +194,33 @@ fn what_says_that_it_is_a_plan_document_is_one_whatever_else_it_says() {
         let same = opened(&document_with(&format!("\"version\":{version},")));
         assert_eq!(same.as_ref(), Ok(&usual), "{version}");
     }
-    for (version, code, cause) in [
-        (
-            "\"version\":\"2\",",
-            "E3001",
-            "its “version” is the text “2”",
-        ),
-        ("\"version\":-1,", "E3001", "its “version” is -1,"),
-        ("\"version\":0,", "E3001", "its “version” is 0,"),
-        ("\"version\":1.5,", "E3001", "its “version” is 1.5,"),
-        ("\"version\":null,", "E3001", "its “version” is null,"),
-        ("\"version\":true,", "E3001", "its “version” is true,"),
-        ("\"version\":[1],", "E3001", "its “version” is a list,"),
-        (
-            "\"version\":{\"a\":1},",
-            "E3001",
-            "its “version” is an object,",
-        ),
-        ("\"version\":1e300,", "E3001", "its “version” is 1e300,"),
-        (
-            "\"version\":99999999999,",
-            "E3003",
-            "has version 99999999999",
-        ),
-        ("", "E3002", "its “version” is missing"),
-        (
-            "\"version\":1,\"version\":1,",
-            "E3001",
-            "“version” stands there more than once",
-        ),
+    for (version, code, value) in [
+        ("\"version\":\"2\",", "E3001", "2"),
+        ("\"version\":-1,", "E3001", "-1"),
+        ("\"version\":0,", "E3001", "0"),
+        ("\"version\":1.5,", "E3001", "1.5"),
+        ("\"version\":null,", "E3001", "null"),
+        ("\"version\":true,", "E3001", "true"),
+        ("\"version\":[1],", "E3001", "version"),
+        ("\"version\":{\"a\":1},", "E3001", "version"),
+        ("\"version\":1e300,", "E3001", "1e300"),
+        ("\"version\":99999999999,", "E3003", "99999999999"),
+        ("", "E3002", "version"),
+        ("\"version\":1,\"version\":1,", "E3001", "version"),
         (
             "\"format\":\"headroom-plan\",\"version\":1,",
             "E3001",
-            "“format” stands there more than once",
+            "format",
         ),
-        (
-            "\"format\":\"other\",\"version\":1,",
-            "E3001",
-            "“format” stands there more than once",
-        ),
-        (
-            "\"version\":1,\"hosts\":[],",
-            "E3001",
-            "“hosts” stands there more than once",
-        ),
-        ("\"version\":1,\"surprise\":[],", "E3001", "unknown field"),
+        ("\"format\":\"other\",\"version\":1,", "E3001", "format"),
+        ("\"version\":1,\"hosts\":[],", "E3001", "hosts"),
+        ("\"version\":1,\"surprise\":[],", "E3001", "surprise"),
     ] {
         let text = document_with(version);
         let problem = opened(&text).unwrap_err();
         assert_eq!(problem.code.to_string(), code, "{problem}");
-        assert!(problem.cause.contains(cause), "{cause}: {problem}");
-        check(&text, code, cause);
+        wording::check(&problem.cause, &[value]);
+        check(&text, code, &[value]);
     }
     // Damaged further on it is a document all the same.
     let damaged =
@@ -258,13 +229,9 @@ fn what_says_that_it_is_a_plan_document_is_one_whatever_else_it_says() {
     // The schema has no other whole numbers than JSON: 2.0 is 2.
     let counts = document_with("\"version\":1,").replace("\"count\":2", "\"count\":2.0");
     assert_eq!(opened(&counts).unwrap(), usual);
-    check(&counts.replace("2.0", "2.5"), "E3001", "not a whole number");
-    check(&counts.replace("2.0", "-2"), "E3001", "not a whole number");
-    check(
-        &counts.replace("2.0", "4294967296"),
-        "E3001",
-        "not a whole number",
-    );
+    check(&counts.replace("2.0", "2.5"), "E3001", &[]);
+    check(&counts.replace("2.0", "-2"), "E3001", &[]);
+    check(&counts.replace("2.0", "4294967296"), "E3001", &[]);
 }
 
 /// The text of a value in which one key of one object, counted over all, stands twice; and which.

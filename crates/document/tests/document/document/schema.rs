@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use test_support::arbitrary;
 use test_support::json_schema::problems_by;
+use test_support::wording;
 
 const SCHEMAS: [&str; 2] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
@@ -246,6 +247,8 @@ fn named(schema: &Value) -> Vec<String> {
 
 #[test]
 fn what_came_with_version_2_is_written_as_version_2_and_refused_in_version_1() {
+    let _wording = wording::snapshot!();
+
     let known = named(&schema(1));
     let mut newer = named(&schema(2));
     newer.retain(|name| !known.contains(name));
@@ -269,7 +272,11 @@ fn what_came_with_version_2_is_written_as_version_2_and_refused_in_version_1() {
         document["version"] = 1.into();
         assert_ne!(problems(&document), Vec::<String>::new(), "{name}");
         let refused = document::from_value(document).unwrap_err();
-        assert!(refused.cause.contains("came with version 2"), "{refused}");
+        assert_eq!(refused.code.0, 3001, "{refused}");
+        assert!(wording::mentions(&refused.cause, &["2"]), "{refused}");
+        if name == "Host/site" {
+            wording::record(&refused.cause);
+        }
         assert!(refused.action.contains("\"version\": 2"), "{refused}");
     }
 }

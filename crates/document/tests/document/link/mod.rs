@@ -9,6 +9,7 @@ use headroom::units::Memory;
 use proptest::prelude::*;
 
 use test_support::arbitrary;
+use test_support::wording;
 
 proptest! {
     #[test]
@@ -180,6 +181,7 @@ fn a_link_opens_after_what_other_tools_make_of_it() {
 
 #[test]
 fn an_inventory_travels_in_a_link() {
+    let _wording = wording::snapshot!();
     let text = "VM,vCPU,Memory (GB)\na,2,4\n";
     let payload = link::inventory::encode(text.as_bytes());
     for link in [
@@ -225,31 +227,32 @@ fn an_inventory_travels_in_a_link() {
     assert_eq!(cut.code.to_string(), "E3102", "{cut}");
     let within = link::inventory::encode(format!("#{payload}").as_bytes());
     let within = headroom::format::import::detect_and_open_text(&format!("#{within}"), None);
-    assert!(within.unwrap_err().cause.contains("a link within a link"));
+    wording::record(&within.unwrap_err().cause);
 }
 
 #[track_caller]
-fn refused(text: &str, code: &str, cause: &str) {
+fn refused(text: &str, code: &str, values: &[&str]) {
     let problem = link::decode(text).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
-    assert!(problem.cause.contains(cause), "{problem}");
+    wording::check(&problem.cause, values);
 }
 
 #[test]
 fn each_kind_of_wrong_link_has_its_own_sentence() {
+    let _wording = wording::snapshot!();
     let payload = link::encode(&small_plan());
-    refused("", "E3101", "not a link");
-    refused("https://example.org/", "E3101", "not a link");
-    refused("https://example.org/#", "E3101", "not a link");
-    refused("some words", "E3101", "not a link");
-    refused("1", "E3102", "only 1 characters arrived");
-    refused(&payload[..payload.len() - 9], "E3102", "9 are missing");
-    refused(&format!("{}…", &payload[..60]), "E3102", "incomplete");
-    refused(&payload.replacen('2', "4", 1), "E3104", "has version 4");
+    refused("", "E3101", &[]);
+    refused("https://example.org/", "E3101", &[]);
+    refused("https://example.org/#", "E3101", &[]);
+    refused("some words", "E3101", &[]);
+    refused("1", "E3102", &[]);
+    refused(&payload[..payload.len() - 9], "E3102", &["9"]);
+    refused(&format!("{}…", &payload[..60]), "E3102", &[]);
+    refused(&payload.replacen('2', "4", 1), "E3104", &["4"]);
     let flipped = if payload.ends_with('A') { "w" } else { "A" };
     let damaged = format!("{}{flipped}{}", &payload[..40], &payload[41..]);
-    refused(&damaged, "E3103", "damaged");
-    refused(&"x".repeat(5 << 20), "E3105", "at most");
+    refused(&damaged, "E3103", &[]);
+    refused(&"x".repeat(5 << 20), "E3105", &[]);
 }
 
 #[test]

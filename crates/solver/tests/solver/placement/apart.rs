@@ -10,6 +10,7 @@ use headroom::report;
 use headroom::settings::Effort;
 use headroom::survival::{self, Verdict};
 use test_support::replay::{self, Check};
+use test_support::wording;
 
 use test_support::plain::{answers, plain};
 
@@ -47,6 +48,7 @@ fn sites(plan: &Plan, members: usize) -> Vec<String> {
 /// Both run in site a, on different hosts: one has to move, and one is enough.
 #[test]
 fn a_pair_in_one_site_is_parted_by_one_move() {
+    let _wording = wording::snapshot!();
     let plan = apart(&TWO_SITES, &[(4, 0), (4, 1)], 2);
     let known = answers(&plan);
     let said = known.cluster.breaks_rules();
@@ -56,10 +58,7 @@ fn a_pair_in_one_site_is_parted_by_one_move() {
     assert_eq!(planned, ["a", "b"]);
     let problems = assess(&plan, Effort::INTERACTIVE).problems;
     let said = problems.iter().find(|problem| problem.code == Code(1042));
-    assert_eq!(
-        said.unwrap().cause,
-        "“v0” and “v1” run in a site together, although the group “pair” must not share a site."
-    );
+    wording::check(&said.unwrap().cause, &["v0", "v1", "pair"]);
     let advice = fewest_moves(
         &known.cluster,
         &known.planned,
@@ -76,6 +75,7 @@ fn a_pair_in_one_site_is_parted_by_one_move() {
 /// Three members and two sites: wherever they live, there is no room for one.
 #[test]
 fn a_third_member_has_no_site() {
+    let _wording = wording::snapshot!();
     let plan = apart(&TWO_SITES, &[(4, 0), (4, 2), (4, 1)], 3);
     let known = answers(&plan);
     let Answer::Impossible(why) = &known.planned else {
@@ -94,9 +94,10 @@ fn a_third_member_has_no_site() {
         "{why:?}"
     );
     assert_eq!(replay::refutation(&known.cluster, 0, why), Check::Holds);
-    assert!(report::refutation(&known.cluster, why, 1).ends_with(
-        "The group “pair” has 3 members that must not share a site, and only 2 sites can take one."
-    ));
+    wording::check(
+        &report::refutation(&known.cluster, why, 1),
+        &["pair", "3", "2"],
+    );
 }
 
 /// A site dies: the member that lived there stays down, for the other one has the last site to itself. Where

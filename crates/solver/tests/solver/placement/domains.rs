@@ -9,6 +9,7 @@ use headroom::settings::Effort;
 use headroom::units::Memory;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 /// A pair of VMs, one in each of two sites, and a big VM that has to move to survive a host.
 fn pair() -> Plan {
@@ -65,6 +66,7 @@ fn a_group_stays_in_as_many_fault_domains_as_it_is_in() {
 
 #[test]
 fn a_group_that_cannot_stay_apart_is_named() {
+    let _wording = wording::snapshot!();
     // Site b has room for nothing beside the big VM that may run nowhere else.
     let mut plan = plain(&[16, 16, 16], &[(4, 0), (4, 2), (14, 0)]);
     for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b"]) {
@@ -79,12 +81,5 @@ fn a_group_that_cannot_stay_apart_is_named() {
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let text = placement::placement(&answers);
     assert_eq!(text.status, Status::Tight);
-    assert!(
-        text.sentence.contains(
-            "Members of pair that run in different fault domains or sites move into one: no placement \
-             was found that keeps them in different ones."
-        ),
-        "{}",
-        text.sentence
-    );
+    wording::record(&text.sentence);
 }

@@ -16,10 +16,12 @@ use headroom::settings::Effort;
 use headroom::units::Memory;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 /// Three hosts of 10 GiB hold one VM of 6 GiB each. The fourth is the first that does not fit.
 #[test]
 fn what_is_said_of_one_more_is_about_one_more() {
+    let _wording = wording::snapshot!();
     for present in [1, 3] {
         let vms: Vec<(u64, usize)> = (0..present).map(|host| (6, host)).collect();
         let mut plan = plain(&[10, 10, 10], &vms);
@@ -29,12 +31,7 @@ fn what_is_said_of_one_more_is_about_one_more() {
         let known = assessment.answers.unwrap();
         assert_eq!(known.headroom.at_most, 3 - present as u32);
         let text = report::headroom(&known, probe);
-        assert!(
-            text.limit.as_ref().is_some_and(|limit| limit.ends_with(
-                "4 VMs are so large that no two of them fit one host, and 3 hosts remain."
-            )),
-            "{text:?}"
-        );
+        wording::check(&text.limit.unwrap(), &["4", "3"]);
     }
 }
 

@@ -10,6 +10,7 @@ use headroom::settings::Effort;
 use headroom::survival::Verdict;
 
 use test_support::plain::{answers, plain};
+use test_support::wording;
 
 /// Two hosts of 16 GiB in site a, two larger ones in b. Two VMs of so many GiB on these hosts share a site.
 fn together(gib: u64, hosts: [usize; 2]) -> Plan {
@@ -100,16 +101,14 @@ fn together_in_a_site_and_apart_on_hosts_is_no_contradiction() {
 /// Two run in b and one in a: that one has to move.
 #[test]
 fn who_runs_apart_from_most_has_to_join_them() {
+    let _wording = wording::snapshot!();
     let mut plan = together(8, [2, 0]);
     let mut third = plan.vms[0].clone();
     third.name = "v2".to_owned();
     plan.vms.push(third);
     let problems = assess(&plan, Effort::INTERACTIVE).problems;
     let said = problems.iter().find(|problem| problem.code == Code(1023));
-    assert_eq!(
-        said.unwrap().cause,
-        "“v1” runs on “h0”, although the group “pair” must share a site and others of it run in another."
-    );
+    wording::check(&said.unwrap().cause, &["v1", "h0", "pair"]);
     plan.vms[1].affinity_by = FailureUnit::FaultDomain;
     assert!(codes(&plan).contains(&Code(1049)));
 }

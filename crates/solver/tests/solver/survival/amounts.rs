@@ -9,6 +9,7 @@ use headroom::units::{Memory, Percent};
 use headroom::validate::check;
 
 use test_support::plain::{answers, plain};
+use test_support::wording;
 
 fn any_one(plan: &Plan) -> Verdict {
     let answers = answers(plan);
@@ -34,6 +35,7 @@ fn large_and_small(platform: PlatformId, vcpus: u32) -> Plan {
 /// 8 cores have 16 logical processors at most.
 #[test]
 fn a_vm_starts_only_where_it_has_a_processor_for_each_vcpu() {
+    let _wording = wording::snapshot!();
     for platform in [PlatformId::Vsphere8, PlatformId::HyperV2022] {
         assert_eq!(any_one(&large_and_small(platform, 16)), Verdict::Survives);
         assert_eq!(any_one(&large_and_small(platform, 17)), Verdict::Fails);
@@ -41,10 +43,7 @@ fn a_vm_starts_only_where_it_has_a_processor_for_each_vcpu() {
     let mut plan = large_and_small(PlatformId::Vsphere8, 17);
     let known = answers(&plan);
     let why = verdict(&known, &known.levels).why.unwrap();
-    assert_eq!(
-        why,
-        "After the loss of h0, no host has more than 16 logical processors, and v0 has 17 vCPUs."
-    );
+    wording::check(&why, &["h0", "16", "v0", "17"]);
     // What is told of threads counts.
     plan.hosts[1].threads = Some(17);
     assert_eq!(any_one(&plan), Verdict::Survives);

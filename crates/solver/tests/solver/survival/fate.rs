@@ -18,6 +18,7 @@ use serde_json::Value;
 
 use test_support::plain::{answers, plain};
 use test_support::sentences;
+use test_support::wording;
 
 const EFFORT: Effort = Effort::INTERACTIVE;
 
@@ -53,6 +54,7 @@ fn restart_plans(plan: &Plan) -> Value {
 /// three would need 20: v1 and v2 need 15, and v0 stays down.
 #[test]
 fn of_vms_that_share_a_host_one_may_stay_down() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16, 16], &[(5, 0), (9, 0), (6, 1)]);
     plan.policy.shed = Some(Shed::Low);
     plan.vms[0].priority = Priority::Low;
@@ -60,10 +62,7 @@ fn of_vms_that_share_a_host_one_may_stay_down() {
         vm.affinity = Some("together".to_owned());
     }
     let known = answers(&plan);
-    assert_eq!(
-        said(&known, 0),
-        "1 of the 2 VMs of h0 restarts on h1. v0 stays down, as the policy permits."
-    );
+    wording::check(&said(&known, 0), &["2", "h0", "h1", "v0"]);
     let json = restart_plans(&plan);
     assert_eq!(names(&json[0]["restarts"]), ["v1"]);
     assert_eq!(names(&json[0]["shed"]), ["v0"]);
@@ -77,22 +76,16 @@ fn of_vms_that_share_a_host_one_may_stay_down() {
 /// run go on, two of the others restart, and one waits.
 #[test]
 fn nobody_is_shut_down_for_one_that_is_no_more_important() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[10, 10], &[(2, 0), (2, 1), (2, 0), (2, 1), (2, 0), (2, 1)]);
     plan.policy.shed = Some(Shed::LowAndMedium);
     let known = answers(&plan);
-    assert_eq!(
-        said(&known, 0),
-        "2 of the 3 VMs of h0 restart on h1. v4 stays down, as the policy permits."
-    );
+    wording::check(&said(&known, 0), &["2", "3", "h0", "h1", "v4"]);
     // Beside one that must restart and needs 6 two others have room.
     plan.vms[0].priority = Priority::High;
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(6));
     let known = answers(&plan);
-    assert_eq!(
-        said(&known, 0),
-        "1 of the 3 VMs of h0 restarts on h1. v2 and v4 stay down, and v5 is shut down to make \
-         room, as the policy permits."
-    );
+    wording::check(&said(&known, 0), &["3", "h0", "h1", "v2", "v4", "v5"]);
 }
 
 /// Two hosts of 10 with a VM of 6 each. The one that nobody starts automatically runs on when the
@@ -120,6 +113,7 @@ fn a_vm_that_is_not_started_automatically_is_not_shut_down() {
 /// alone takes one vote.
 #[test]
 fn a_host_may_die_without_its_site() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16, 16], &[(4, 0), (4, 1)]);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     plan.policy.witness = Some(Witness::Disk);
@@ -127,11 +121,7 @@ fn a_host_may_die_without_its_site() {
         host.fault_domain = Some(site.to_owned());
     }
     let known = answers(&plan);
-    assert_eq!(
-        said(&known, 0),
-        "The only VM of h0 restarts on h1. That is the host alone: with all of A the cluster may \
-         stop."
-    );
+    wording::check(&said(&known, 0), &["h0", "h1"]);
     let json = restart_plans(&plan);
     assert_eq!(
         (&json[0]["verdict"], &json[0]["votes"]),
@@ -225,43 +215,32 @@ fn every_place_tells_the_same_restarts() {
 /// v0 (10) finds no room beside v1 (8) on 16; of two VMs one does.
 #[test]
 fn a_single_vm_is_not_counted() {
+    let _wording = wording::snapshot!();
     let known = answers(&plain(&[16, 16], &[(10, 0), (8, 1)]));
-    assert_eq!(
-        said(&known, 0),
-        "The only VM of h0 cannot restart (10 GiB)."
-    );
+    wording::check(&said(&known, 0), &["h0", "10 GiB"]);
     let known = answers(&plain(&[16, 16], &[(10, 0), (2, 0), (8, 1)]));
-    assert_eq!(said(&known, 0), "1 of 2 VMs of h0 stays down (10 GiB).");
+    wording::check(&said(&known, 0), &["2", "h0", "10 GiB"]);
 }
 
 /// Stopped VMs that need room do not restart: there is room to start them, or there is none.
 #[test]
 fn a_stopped_vm_has_room_and_does_not_restart() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[16, 16], &[(4, 0), (6, 0), (4, 1)]);
     plan.policy.count_stopped = Some(true);
     plan.vms[1].power = Power::Stopped;
     let known = answers(&plan);
-    assert_eq!(
-        said(&known, 0),
-        "1 VM of h0 restarts on h1. 1 stopped VM has room to be started elsewhere."
-    );
+    wording::check(&said(&known, 0), &["h0", "h1"]);
     let outcome = known.fail(&[HostIndex(0)], EFFORT);
     let restarted: Vec<u32> = outcome.restarted().map(|(vm, _)| vm.0).collect();
     assert_eq!(restarted, [0]);
     assert_eq!(outcome.vms(Fate::HasRoom(HostIndex(1))).count(), 1);
     assert_eq!(names(&restart_plans(&plan)[0]["restarts"]), ["v0"]);
     plan.vms[1].memory = VmMemory::Static(Memory::from_gib(10));
-    assert_eq!(
-        said(&answers(&plan), 0),
-        "1 of 2 VMs of h0, running or stopped, finds no room (4 GiB). 1 stopped VM has room to be \
-         started elsewhere."
-    );
+    wording::check(&said(&answers(&plan), 0), &["2", "h0", "4 GiB"]);
     plan.vms.remove(0);
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(14));
-    assert_eq!(
-        said(&answers(&plan), 0),
-        "The only VM of h0, which is stopped, finds no room (14 GiB)."
-    );
+    wording::check(&said(&answers(&plan), 0), &["h0", "14 GiB"]);
 }
 
 /// h1 fails with y (10), and has room only if a or b (4 each) joins the other one. x (2) on h0 may run on h1

@@ -18,6 +18,7 @@ use headroom::validate::check;
 use test_support::oracle::Random;
 use test_support::plain::answers;
 use test_support::sites::{roomy, sites};
+use test_support::wording;
 
 const TB: u64 = 1_000;
 
@@ -123,6 +124,7 @@ fn nutanix_counts_without_its_largest_nodes() {
 
 #[test]
 fn room_for_all_is_not_enough_where_data_are_lost() {
+    let _wording = wording::snapshot!();
     // Five hosts hold two copies: two hosts may hold both.
     let mut plan = stored(StorageKind::VsanOriginal, Protection::TwoCopies, 5, (4, TB));
     plan.platform = PlatformId::Vsphere8;
@@ -130,14 +132,8 @@ fn room_for_all_is_not_enough_where_data_are_lost() {
     let two = answers(&plan);
     assert_eq!(two.tolerated(), Some(1));
     let text = verdict(&two, &two.levels);
-    assert_eq!(
-        text.headline,
-        "Memory survives any 4 of 5 hosts, the data survive 1."
-    );
-    assert_eq!(
-        text.next.as_deref(),
-        Some("Kept as three copies, the data survive 2.")
-    );
+    wording::check(&text.headline, &["4", "5"]);
+    wording::check(text.next.as_deref().unwrap(), &["2"]);
     // One after another the missing copies are written anew in between.
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     assert_eq!(answers(&plan).tolerated(), Some(3));
@@ -149,6 +145,7 @@ fn room_for_all_is_not_enough_where_data_are_lost() {
 /// A SAN in one of two sites takes all VMs down with it.
 #[test]
 fn a_san_fails_with_its_site() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[2, 2]);
     assert_eq!(answers(&plan).tolerated(), Some(1));
     plan.storage.kind = Some(StorageKind::External);
@@ -156,15 +153,9 @@ fn a_san_fails_with_its_site() {
         let answers = answers(plan);
         verdict(&answers, &answers.levels).headline
     };
-    assert_eq!(
-        headline(&plan),
-        "Survives any 1 of 2 fault domains only if the storage stands in a third place."
-    );
+    wording::check(&headline(&plan), &["2"]);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
-    assert_eq!(
-        headline(&plan),
-        "Memory survives any 1 of 2 fault domains, the data survive none."
-    );
+    wording::check(&headline(&plan), &["2"]);
     plan.storage.place = Some(WitnessPlace::Elsewhere);
     assert_eq!(answers(&plan).tolerated(), Some(1));
 }
@@ -351,6 +342,7 @@ fn data_agree_with_every_way_to_spread_them() {
 /// have written is not there if it is more.
 #[test]
 fn data_without_room_are_not_there() {
+    let _wording = wording::snapshot!();
     let mut plan = stored(StorageKind::VsanOriginal, Protection::TwoCopies, 4, (1, TB));
     plan.platform = PlatformId::Vsphere8;
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(3 * TB));
@@ -364,14 +356,8 @@ fn data_without_room_are_not_there() {
     let full = answers(&plan);
     assert_eq!(full.tolerated(), None);
     let text = verdict(&full, &full.levels);
-    assert_eq!(
-        text.headline,
-        "Not all data have room (2.5 TB are written, and the storage holds 2 TB): VMs stand still."
-    );
-    assert_eq!(
-        text.next.as_deref(),
-        Some("Add drives or hosts, or correct what the disks hold.")
-    );
+    wording::check(&text.headline, &["2.5 TB", "2 TB"]);
+    wording::record(text.next.as_deref().unwrap());
     // A SAN holds what it is said to.
     plan.storage = Default::default();
     plan.storage.kind = Some(StorageKind::External);

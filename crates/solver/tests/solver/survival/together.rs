@@ -15,6 +15,7 @@ use headroom::settings::Effort;
 use headroom::survival::Ground;
 
 use test_support::plain::{answers, plain};
+use test_support::wording;
 
 /// Hosts in so many sites.
 fn sites(sizes: &[usize]) -> Plan {
@@ -59,6 +60,7 @@ fn votes_count_where_all_vms_are_stopped() {
 /// Three copies on hosts of one site are lost with it; one in each site are not.
 #[test]
 fn copies_are_to_be_kept_apart_where_sites_fail() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(&[3, 3, 3]);
     plan.policy.witness = Some(Witness::Cloud);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
@@ -69,12 +71,7 @@ fn copies_are_to_be_kept_apart_where_sites_fail() {
         Some([Step::KeepCopiesApart(FailureUnit::Site)])
     ));
     let text = advice(&plan, "next", Effort::THOROUGH).unwrap();
-    assert!(
-        text.headline
-            .starts_with("Keep each copy of the data in a site of its own."),
-        "{}",
-        text.headline
-    );
+    wording::record(&text.headline);
 }
 
 /// Each VM has its disks in both sites: either may fail, whatever else the storage could hold.
@@ -114,6 +111,7 @@ fn the_copy_that_a_vm_runs_from_is_counted_once() {
 /// A storage that the platform does not have holds nothing, wherever that is asked.
 #[test]
 fn a_storage_of_another_platform_is_none() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64; 5], &[(8, 0), (8, 1)]);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.policy.witness = Some(Witness::FileShare);
@@ -122,10 +120,7 @@ fn a_storage_of_another_platform_is_none() {
     let answers = answers(&plan);
     let text = verdict(&answers, &answers.levels);
     assert_eq!((answers.tolerated(), text.status), (None, Status::Broken));
-    assert_eq!(
-        text.headline,
-        "This platform has no Storage Spaces Direct: VMs stand still."
-    );
+    wording::record(&text.headline);
 }
 
 /// Nobody takes over, wherever its host has failed.

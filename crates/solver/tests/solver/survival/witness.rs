@@ -13,6 +13,7 @@ use headroom::survival::Footing;
 
 use test_support::plain::answers;
 use test_support::sites::{in_site, roomy, sites};
+use test_support::wording;
 
 /// Four hosts that all vote for ever, and a share: five votes, of which three must be left.
 fn on_a_host(place: &str) -> Plan {
@@ -92,6 +93,7 @@ fn the_other_host_restarts_nothing_without_the_votes() {
 /// One host beside the share and two elsewhere: of four votes three must be left.
 #[test]
 fn a_site_takes_its_witness_along_and_its_last_host_does_not() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::HyperV2022, &[1, 2]);
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::FileShare);
@@ -100,13 +102,12 @@ fn a_site_takes_its_witness_along_and_its_last_host_does_not() {
     let (effort, site) = (Effort::INTERACTIVE, &known.cluster.failure_units[0]);
     assert!(!known.fail(&[HostIndex(0)], effort).stops());
     assert!(known.lose_in(&known.placement, site, effort).stops());
-    let lost = "The witness counts as lost: where it stands, every host is off.";
-    assert!(!quorum::sentence(&known).contains(lost));
+    wording::record(&quorum::sentence(&known));
     // A building in which a host is only drained has power; of one in which all are off nobody knows.
     for (state, is_there) in [(HostState::Maintenance, true), (HostState::Offline, false)] {
         plan.hosts[0].state = state;
         let known = answers(&plan);
         assert_eq!(known.ground.stands_without(&[]), is_there);
-        assert_eq!(quorum::sentence(&known).contains(lost), !is_there);
+        wording::record(&quorum::sentence(&known));
     }
 }

@@ -9,6 +9,7 @@ use headroom::units::Memory;
 use headroom::validate::check;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 const NONE: [u16; 0] = [];
 
@@ -81,6 +82,7 @@ fn the_most_vms_are_those_of_microsofts_tables() {
 
 #[test]
 fn more_vms_than_the_hosts_that_are_left_may_run_are_told() {
+    let _wording = wording::snapshot!();
     let mut plan = cluster(PlatformId::HyperV2008R2, 4, 700);
     assert_eq!(limits(&plan), NONE);
     plan.policy.tolerate = Some(3);
@@ -88,10 +90,7 @@ fn more_vms_than_the_hosts_that_are_left_may_run_are_told() {
     assert_eq!(limits(&plan), [2003, 2011]);
     let problems = check(&plan).problems;
     let told = problems.iter().find(|problem| problem.code.0 == 2003);
-    assert_eq!(
-        told.unwrap().cause,
-        "After the failures to tolerate 1 host is left for 700 VMs; a host may run 384."
-    );
+    wording::check(&told.unwrap().cause, &["700", "384"]);
 }
 
 #[test]
@@ -107,20 +106,21 @@ fn a_witness_that_the_platform_does_not_have_is_told() {
 
 #[test]
 fn twenty_two_vms_are_too_many_for_a_drive_letter_each() {
+    let _wording = wording::snapshot!();
     let mut plan = cluster(PlatformId::HyperV2008, 4, 22);
     assert_eq!(limits(&plan), NONE);
     plan.storage.drive_letter_per_vm = Some(true);
     assert_eq!(limits(&plan), [2005]);
     // Shared volumes came with 2008 R2.
-    let advises_shared = |plan: &Plan| {
-        let problems = check(plan).problems;
-        problems
-            .iter()
-            .any(|one| one.action.contains("shared volumes"))
+    let action = |plan: &Plan| {
+        let mut problems = check(plan).problems.into_iter();
+        problems.find(|one| one.code.0 == 2005).unwrap().action
     };
-    assert!(!advises_shared(&plan));
+    let before = action(&plan);
     plan.platform = PlatformId::HyperV2008R2;
-    assert!(advises_shared(&plan));
+    assert_ne!(action(&plan), before);
+    wording::record(&before);
+    wording::record(&action(&plan));
     plan.vms[0].count = 21;
     assert_eq!(limits(&plan), NONE);
 }
@@ -128,6 +128,7 @@ fn twenty_two_vms_are_too_many_for_a_drive_letter_each() {
 /// Four VMs for each network port, on every host now and on those that are left.
 #[test]
 fn one_network_port_serves_four_vms() {
+    let _wording = wording::snapshot!();
     let mut plan = cluster(PlatformId::HyperV2008R2, 4, 24);
     assert_eq!(limits(&plan), NONE);
     plan.network.vm_ports = Some(2);
@@ -139,13 +140,7 @@ fn one_network_port_serves_four_vms() {
         let problems = check(plan).problems.into_iter();
         problems.map(|problem| problem.cause).collect()
     };
-    assert_eq!(
-        causes(&plan),
-        [
-            "After the failures to tolerate 3 hosts are left for 25 VMs; 2 network ports of a \
-             host serve 8."
-        ]
-    );
+    wording::check(&causes(&plan).join("\n"), &["3", "25", "2", "8"]);
     plan.network.vm_ports = Some(3);
     assert_eq!(limits(&plan), NONE);
     // Nine VMs run on one host.
@@ -153,16 +148,13 @@ fn one_network_port_serves_four_vms() {
     plan.network.vm_ports = Some(2);
     plan.vms[0].current_hosts = vec![check(&plan).cluster.unwrap().host_name(HostIndex(1))];
     assert_eq!(limits(&plan), [2006]);
-    assert!(
-        causes(&plan)[0].ends_with(" runs 9 VMs; its 2 network ports serve 8."),
-        "{:?}",
-        causes(&plan)
-    );
+    wording::check(&causes(&plan)[0], &["9", "2", "8"]);
 }
 
 /// Each size at the limit and beyond it; what is recalled is told as such.
 #[test]
 fn hosts_and_vms_beyond_what_the_platform_supports_are_told() {
+    let _wording = wording::snapshot!();
     let sized = |platform, (cores, gib): (u32, u64), (vcpus, vm_gib): (u32, u64)| {
         let mut plan = cluster(platform, 3, 1);
         (plan.hosts[0].cores, plan.hosts[0].memory) = (cores, Memory::from_gib(gib));
@@ -186,10 +178,7 @@ fn hosts_and_vms_beyond_what_the_platform_supports_are_told() {
         NONE
     );
     let old = sized(PlatformId::HyperV2008, (64, 512), (5, 64));
-    assert_eq!(
-        check(&old).problems[0].cause,
-        "“v0” has 5 vCPUs; Hyper-V, Windows Server 2008 supports 4 (not verified)."
-    );
+    wording::check(&check(&old).problems[0].cause, &["v0", "5", "2008", "4"]);
     let mut dynamic = sized(r2, (64, 4096), (4, 16));
     dynamic.vms[0].memory = VmMemory::Dynamic {
         startup: Memory::from_gib(1),
@@ -215,6 +204,7 @@ fn vsphere_grew_with_update_1_of_version_7() {
 /// whether there is a storage pool.
 #[test]
 fn the_hosts_of_azure_local_depend_on_its_kind() {
+    let _wording = wording::snapshot!();
     let found = |hosts, quorum| {
         let mut plan = cluster(PlatformId::AzureLocal, hosts, 10);
         plan.policy.quorum = quorum;
@@ -239,11 +229,7 @@ fn the_hosts_of_azure_local_depend_on_its_kind() {
     assert_eq!(limits(&zones([5, 5])), [2001]);
     let told = check(&zones([5, 5])).problems;
     let told = told.iter().find(|problem| problem.code.0 == 2001).unwrap();
-    assert_eq!(
-        told.cause,
-        "The plan has 10 hosts; Azure Local supports 16 where the hosts hold the storage, 8 of \
-         them in two zones, and 64 where a SAN does."
-    );
+    wording::check(&told.cause, &["10", "16", "8", "64"]);
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod ranges;
 use headroom::validate::check;
 
 use test_support::plain::plain;
+use test_support::wording;
 
 #[test]
 fn several_currencies_are_seen_however_they_are_written() {
@@ -41,17 +42,20 @@ fn several_currencies_are_seen_however_they_are_written() {
 /// Eight problems of a kind are listed; the last one counts those that are not.
 #[test]
 fn only_problems_that_are_left_out_are_counted() {
+    let _wording = wording::snapshot!();
     let last = |hosts: usize| {
         let problems = check(&plain(&vec![0; hosts], &[])).problems;
         let mut of_memory = problems
             .into_iter()
-            .filter(|problem| problem.cause.starts_with("The memory of host"));
+            .filter(|problem| problem.code.0 == 1008);
         (
             of_memory.by_ref().take(7).count(),
             of_memory.next().unwrap().cause,
         )
     };
-    let told = "The memory of host “h7” is 0 or not known";
-    assert_eq!(last(8), (7, format!("{told}.")));
-    assert_eq!(last(9), (7, format!("{told} (and 1 more like this).")));
+    let (all, cut) = (last(8), last(9));
+    assert_eq!((all.0, cut.0), (7, 7));
+    assert_ne!(all.1, cut.1);
+    wording::check(&all.1, &["h7"]);
+    wording::check(&cut.1, &["h7", "1"]);
 }

@@ -18,6 +18,7 @@ use headroom::migration::{Environment, goodput};
 use headroom::model::{Plan, PlatformId};
 use headroom::settings::Effort;
 use test_support::replay::schedule::{Flaw, Rules, schedule as check};
+use test_support::wording;
 
 use test_support::plain::{answers, plain};
 
@@ -77,31 +78,33 @@ fn a_host_is_emptied_alone_as_in_the_night() {
     }
 }
 
-/// How many waves there are, and whether no fewer are proved, as the night has it and as it is said.
-fn told(plan: &Plan) -> (usize, bool, bool) {
+/// How many waves there are, and whether no fewer are proved. Records how that is reported.
+fn told(plan: &Plan) -> (usize, bool) {
     let answers = answers(plan);
     let night = night(plan, &answers);
     let text = headroom::report::operations::night(plan, &answers, Effort::THOROUGH);
-    let is_said = format!("{:?}", text.blocks).contains("none with fewer waves is proved");
-    (night.waves.len(), night.are_fewest, is_said)
+    wording::record_advice(&text);
+    (night.waves.len(), night.are_fewest)
 }
 
 /// Three hosts with votes: with two of them out the cluster would stop, so two waves were tried in vain.
 #[test]
 fn it_is_told_where_no_fewer_waves_are_proved() {
+    let _wording = wording::snapshot!();
     let mut plan = plain(&[64, 64, 64], &[(2, 0), (4, 1), (8, 2)]);
     plan.platform = PlatformId::Proxmox;
-    assert_eq!(told(&plan), (3, true, true));
+    assert_eq!(told(&plan), (3, true));
     plan.operations.hosts_at_once = Some(1);
-    assert_eq!(told(&plan), (3, false, false));
+    assert_eq!(told(&plan), (3, false));
 }
 
 /// 5, 3, 5 and 3 GiB fill 10 and 6 GiB if both of 5 go together, which no rule does that takes the largest first:
 /// h1 and h3 are out at once.
 #[test]
 fn hosts_are_out_together_where_only_a_search_places_their_vms() {
+    let _wording = wording::snapshot!();
     let vms = [(6, 0), (5, 1), (3, 1), (6, 2), (5, 3), (3, 3)];
     let mut plan = plain(&[16, 9, 12, 9], &vms);
     plan.platform = PlatformId::Vsphere8;
-    assert_eq!(told(&plan), (3, true, true));
+    assert_eq!(told(&plan), (3, true));
 }

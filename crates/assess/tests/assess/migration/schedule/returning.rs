@@ -8,11 +8,13 @@ use headroom::settings::Effort;
 use super::night;
 use test_support::plain::{answers, plain};
 use test_support::rules::read;
+use test_support::wording;
 
 /// The small host's VMs go to the others. Then 32, 32 and 8 GiB on the second have 60 and 24 GiB there: one of 32 is
 /// left. With all at home 64 GiB find 60 and 72: both have room.
 #[test]
 fn a_pool_that_is_nearly_full_has_no_room_half_way() {
+    let _wording = wording::snapshot!();
     let plan = read("examples/plans/nearly-full-pool.json");
     let answers = answers(&plan);
     let night = night(&plan, &answers);
@@ -22,8 +24,7 @@ fn a_pool_that_is_nearly_full_has_no_room_half_way() {
     let stuck = stuck_without_return(cluster, placement, &night, Effort::INTERACTIVE).unwrap();
     assert_eq!((stuck.host, stuck.patched), (HostIndex(1), 1));
     let text = advice(&plan, "night", Effort::INTERACTIVE).unwrap();
-    let expect = "would get stuck with xcp2, after 1 host: no other host has room for files";
-    assert!(format!("{text:?}").contains(expect), "{text:?}");
+    wording::record_advice(&text);
 }
 
 #[test]

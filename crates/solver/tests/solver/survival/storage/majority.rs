@@ -14,6 +14,7 @@ use headroom::validate::check;
 use super::{data, stored};
 use test_support::plain::answers;
 use test_support::sites::sites;
+use test_support::wording;
 
 const TB: u64 = 1_000;
 
@@ -66,16 +67,14 @@ fn too_few_hosts_protect_less() {
 /// Two hosts or two sites hold all data: a third vote decides, and is lost with what it stands in.
 #[test]
 fn a_witness_decides_between_two_places() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[3, 3]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
     let tolerated = |plan: &Plan| answers(plan).tolerated();
     assert_eq!(data(&plan).survives(&[], 1), Footing::IfElsewhere);
     let known = answers(&plan);
-    assert_eq!(
-        verdict(&known, &known.levels).headline,
-        "Survives any 1 of 2 fault domains only if the witness of the storage stands in a third place."
-    );
+    wording::check(&verdict(&known, &known.levels).headline, &["2"]);
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     assert_eq!(data(&plan).survives(&[], 1), Footing::Lost);
     assert_eq!(tolerated(&plan), Some(0));
@@ -99,6 +98,7 @@ fn a_witness_decides_between_two_places() {
 /// What votes for Corosync does not vote among Ceph's monitors, of which more than half must be there.
 #[test]
 fn a_quorum_device_is_no_monitor() {
+    let _wording = wording::snapshot!();
     let with_device = |hosts| {
         let mut plan = stored(StorageKind::Ceph, Protection::FourCopies, hosts, (4, TB));
         plan.platform = PlatformId::Proxmox;
@@ -117,11 +117,7 @@ fn a_quorum_device_is_no_monitor() {
         verdict(&answers, &answers.levels).next
     };
     plan.storage.protection = Some(Protection::TwoCopies);
-    assert!(
-        remedy(&plan)
-            .unwrap()
-            .starts_with("Ceph needs a majority of its monitors")
-    );
+    wording::record(&remedy(&plan).unwrap());
     // A small host without drives may have the third one.
     let mut third = plan.hosts[0].clone();
     third.name = "monitor".to_owned();

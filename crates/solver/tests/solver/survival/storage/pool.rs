@@ -16,6 +16,7 @@ use super::{all_data, stored};
 use test_support::oracle::Random;
 use test_support::plain::answers;
 use test_support::sites::sites;
+use test_support::wording;
 
 const TB: u64 = 1_000;
 
@@ -43,6 +44,7 @@ fn codes(plan: &Plan) -> Vec<u16> {
 /// 24 TB with dual parity the pool is exactly full.
 #[test]
 fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
+    let _wording = wording::snapshot!();
     let (kind, protection) = (StorageKind::StorageSpacesDirect, Protection::ThreeCopies);
     let mut plan = stored(kind, protection, 4, (16, 2 * TB));
     plan.pools.push(Pool {
@@ -69,10 +71,7 @@ fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
     let full = problems
         .iter()
         .find(|problem| problem.code.0 == 1047 && problem.cause.contains("“Archive”"));
-    assert_eq!(
-        full.unwrap().cause,
-        "The disks of the VMs hold 24.001 TB; “Archive” should hold at most 24 TB."
-    );
+    wording::check(&full.unwrap().cause, &["24.001 TB", "Archive", "24 TB"]);
     // An eighth of everything: eight times as many VMs have room.
     for disk in plan.vms.iter_mut().flat_map(|vm| &mut vm.disks) {
         disk.size = DiskSpace::from_gigabytes(disk.size.bytes() / 8_000_000_000);
@@ -83,6 +82,7 @@ fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
 /// The pool that survives least decides, and is named, if a VM needs it that runs.
 #[test]
 fn the_worst_pool_that_vms_need_decides() {
+    let _wording = wording::snapshot!();
     let mut plan = stored(
         StorageKind::VsanOriginal,
         Protection::ThreeCopies,
@@ -100,14 +100,8 @@ fn the_worst_pool_that_vms_need_decides() {
     let two = answers(&plan);
     assert_eq!(two.tolerated(), Some(1));
     let text = verdict(&two, &two.levels);
-    assert_eq!(
-        text.headline,
-        "Memory survives any 4 of 5 hosts, the data in “Archive” survive 1."
-    );
-    assert_eq!(
-        text.next.as_deref(),
-        Some("Kept as three copies, the data in “Archive” survive 2.")
-    );
+    wording::check(&text.headline, &["4", "5", "Archive"]);
+    wording::check(text.next.as_deref().unwrap(), &["Archive", "2"]);
     // Nobody misses the data of a VM that does not run.
     plan.vms[1].power = Power::Stopped;
     assert_eq!(answers(&plan).tolerated(), Some(2));
@@ -125,6 +119,7 @@ fn the_worst_pool_that_vms_need_decides() {
 /// A SAN in one of two sites beside storage on the hosts takes down who has a disk on it.
 #[test]
 fn a_san_beside_the_hosts_fails_with_its_site() {
+    let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[3, 3]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
@@ -141,15 +136,9 @@ fn a_san_beside_the_hosts_fails_with_its_site() {
         let answers = answers(plan);
         verdict(&answers, &answers.levels).headline
     };
-    assert_eq!(
-        headline(&plan),
-        "Survives any 1 of 2 fault domains only if the storage of “SAN” stands in a third place."
-    );
+    wording::check(&headline(&plan), &["2", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
-    assert_eq!(
-        headline(&plan),
-        "Memory survives any 1 of 2 fault domains, the data in “SAN” survive none."
-    );
+    wording::check(&headline(&plan), &["2", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::Elsewhere);
     assert_eq!(answers(&plan).tolerated(), Some(1));
 }

@@ -1,0 +1,93 @@
+//! Tests of the labels and sentences in views and dialogs.
+
+use super::*;
+
+#[test]
+fn the_first_view_is_drawn_without_a_browser() {
+    let page = first_view();
+    // The headline has no room for more.
+    assert!(
+        page.contains("Survives any 1 of 12 hosts.</strong>"),
+        "{page}"
+    );
+    assert!(page.contains("With the planned placement. Fails"), "{page}");
+}
+
+#[test]
+fn a_view_without_answers_says_what_to_do() {
+    let empty = Plan::empty("Empty", PlatformId::Proxmox);
+    for view in [
+        "hosts",
+        "failures",
+        "placement",
+        "growth",
+        "short",
+        "present",
+    ] {
+        let page = view_of(&empty, view);
+        assert!(page.contains("Enter hosts and VMs"), "{view}: {page}");
+    }
+}
+
+#[test]
+fn a_report_for_a_decision_says_nothing_twice() {
+    let mut plan = on_one_host();
+    plan.vms[0].count = 14;
+    let said = "node1 carries more than it has room for";
+    for view in ["short", "present"] {
+        let page = view_of(&plan, view);
+        let main = page.split("<main").nth(1).expect("a view");
+        // What the chart says is its name as well.
+        assert_eq!(
+            main.matches(&format!(">{said}")).count(),
+            1,
+            "{view}: {main}"
+        );
+        assert!(!main.contains("see Placement"), "{view}: {main}");
+    }
+}
+
+#[test]
+fn every_dialog_says_what_it_is_for_and_can_be_left() {
+    let dialogs = [
+        (Opened::Share, "Everything, with names and where VMs run"),
+        (Opened::Exports, "Copy: Report for a ticket, Markdown"),
+        (Opened::Versions, "Save all plans as one file"),
+        (Opened::Settings, "What you leave empty has its default"),
+        (Opened::Why, "Fails for 3 of 66 pairs"),
+        (Opened::Examples, "Three nodes with Ceph"),
+        (Opened::Keys, "<kbd>"),
+    ];
+    for (opened, expect) in dialogs {
+        let page = drawn::<Above>(move || OpenedProps { opened });
+        assert!(page.contains(expect), "{opened:?}: {page}");
+        let can_be_left = ["Close", "Cancel"].iter().any(|word| page.contains(word));
+        assert!(can_be_left, "{opened:?}: {page}");
+    }
+}
+
+#[test]
+fn views_name_their_subject() {
+    check_view("", "more VMs</p>");
+    check_view("failures", "Fails for 3 of 66 pairs");
+    check_view("placement", "Adopt this placement");
+    check_view("compare", "Compare");
+    check_view("short", "What this rests on");
+    check_view("present", "1 of 6");
+}
+
+#[test]
+fn answers_explain_their_charts() {
+    let plan = example::plan();
+    for (about, expect) in [
+        ("times", "The longest downtime of a VM is"),
+        (
+            "rules",
+            "dangerous where it says yes although some loss is not",
+        ),
+        ("curves", "The curves as a table"),
+    ] {
+        let page = topic(&plan, about);
+        assert!(page.contains(expect), "{about}: {page}");
+    }
+}
