@@ -4,9 +4,8 @@ use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 
 use headroom::base::Status;
-use headroom::base::problem::{Problem, Severity};
-
-use crate::text;
+use headroom::base::problem::Problem;
+use headroom::format::text;
 
 /// What a subcommand prints, and the exit status of the program.
 #[derive(Default)]
@@ -91,11 +90,7 @@ pub fn lines(lines: &[String]) -> String {
 
 /// A problem as a line for standard error.
 pub fn line(problem: &Problem) -> String {
-    let severity = match problem.severity {
-        Severity::Error => "error",
-        Severity::Warning => "warning",
-    };
-    format!("{severity} {}\n", text::printable(&problem.to_string()))
+    text::problem(problem)
 }
 
 #[cfg(test)]

@@ -2,13 +2,14 @@
 
 use std::path::PathBuf;
 
+use headroom::format::text;
 use headroom::report::compare::compare;
 use headroom::settings::Effort;
 use headroom::validate::check;
 
 use crate::answer::{Answer, lines};
 use crate::assess::clusters::{self, Found};
-use crate::{fleet, input, text};
+use crate::{fleet, input};
 
 /// What is compared.
 #[derive(clap::Args)]

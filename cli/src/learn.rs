@@ -2,13 +2,14 @@
 
 use std::path::PathBuf;
 
+use headroom::format::text;
 use headroom::format::{document, import::Content, logs};
 use headroom::migration::learned::Logged;
 use headroom::report::migration::learned::learned;
 
 use crate::answer::{Answer, lines};
 use crate::assess::clusters::{self, Found};
-use crate::{input, text};
+use crate::input;
 
 /// From what is learned.
 #[derive(clap::Args)]

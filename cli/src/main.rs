@@ -13,7 +13,6 @@ mod learn;
 mod reference;
 mod serve;
 mod several;
-mod text;
 
 use std::process::ExitCode;
 

@@ -12,6 +12,7 @@
 //! | [`import`] | inventories of other tools, pasted lists; recognises what a text is |
 //! | [`export`] | everything that leaves as a file: CSV, commands, Markdown, SVG |
 //! | [`report`] | the assessment as JSON |
+//! | [`text`] | the assessment as plain text |
 //! | [`settings`] | settings that the page has no inputs for, as the texts of a form |
 //!
 //! Every decoder is total: any input gives a plan or a [`crate::base::problem::Problem`].
@@ -23,6 +24,7 @@ pub mod logs;
 pub mod module;
 pub mod report;
 pub mod settings;
+pub mod text;
 
 #[doc(hidden)]
 #[allow(deprecated)]

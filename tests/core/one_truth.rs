@@ -9,12 +9,14 @@
 use std::fs;
 use std::path::Path;
 
+use headroom::Analysis;
 use headroom::advice::next;
 use headroom::assess::{Answers, assess};
 use headroom::cluster::HostIndex;
 use headroom::format::document;
 use headroom::format::export::{KINDS, exported};
 use headroom::format::report::{FailoverCapacity, Options};
+use headroom::format::text;
 use headroom::migration::schedule::patch_night;
 use headroom::model::{
     FailureUnit, HostState, Plan, PlatformId, Protection, Service, StorageKind, Takeover, Witness,
@@ -33,7 +35,6 @@ use headroom::settings::Effort;
 use headroom::survival::Footing;
 use serde_json::Value;
 
-use super::sentences::text;
 use test_support::sentences::plan;
 use test_support::sites::{in_site, roomy, sites};
 
@@ -93,7 +94,8 @@ fn disagreeing(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<String> {
     };
     let tolerated = answers.tolerated();
     let options = Options::default();
-    let said = text::of(plan, &assessment, answers, &options, true);
+    let analysis = Analysis::from_assessment(plan, &assessment, options.effort.steps(plan));
+    let said = text::from_analysis(&analysis, &options, true);
     let side_by_side = compare([("One", plan), ("Other", plan)], EFFORT);
     let mut wrong = Vec::new();
     let compared = format!("{:?}", side_by_side.blocks).replace("\\n", "\n");

@@ -5,15 +5,14 @@
 //! about them is read: the command's, the Markdown, and those beside single losses.
 //! `HEADROOM_SENTENCES` sets how many plans.
 
-#[path = "../../cli/src/text.rs"]
-pub(super) mod text;
-
+use headroom::Analysis;
 use headroom::assess::{Answers, assess};
 use headroom::base::Status;
 use headroom::chart::levels::Survived;
 use headroom::cluster::HostIndex;
 use headroom::format::export::exported;
 use headroom::format::report::{FailoverCapacity, Options};
+use headroom::format::text;
 use headroom::model::{Plan, QuorumRule};
 use headroom::packing::bounds::{Reason, Shortage};
 use headroom::placement::Answer;
@@ -63,7 +62,8 @@ fn every_sentence_is_one() {
             advice: seed % 64 == 4,
             ..Options::default()
         };
-        let said = text::of(&plan, &assessment, answers, &options, true);
+        let analysis = Analysis::from_assessment(&plan, &assessment, options.effort.steps(&plan));
+        let said = text::from_analysis(&analysis, &options, true);
         note(&mut wrong, seed, &said);
         note(&mut wrong, seed, &of_losses(answers));
         if seed % 16 == 5 {

@@ -175,6 +175,40 @@ fn what_people_keep_has_its_shape_in_format() {
 }
 
 #[test]
+fn renderers_run_no_searches() {
+    let mut renderers = files(
+        &[
+            "crates/text/src/report",
+            "src/format",
+            "src/js",
+            "cli/src",
+            "www/src",
+        ],
+        &[".rs"],
+    );
+    for (_, text) in &mut renderers {
+        text.truncate(text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len()));
+    }
+    let searches = [
+        "fewest_moves(",
+        "patch_night(plan",
+        "drain_each(",
+        "drain_host(",
+        "timelines(plan",
+        "availability::year(",
+        "next_while_found(",
+        "hosts_to_buy(plan",
+        "placement::plan(",
+    ];
+    let mut offences = lines_where(&renderers, |line| {
+        searches.iter().any(|call| line.contains(call))
+    });
+    // The released `Moves::of` takes no plan, so it cannot build an `Analysis`.
+    offences.retain(|line| !line.starts_with("src/format/report/moves.rs"));
+    expect_none("Get this result from `Analysis`", &offences);
+}
+
+#[test]
 fn nothing_is_left_unfinished() {
     // Written in two parts, so that this file does not find itself.
     let unfinished = [

@@ -1,10 +1,10 @@
 //! How do answers about clusters reach programs that watch them?
 
 use headroom::base::Status;
+use headroom::format::text::printable;
 use headroom::report::fleet::FleetCluster;
 
 use super::Format;
-use crate::text::printable;
 
 /// A cluster with what is required of it.
 pub struct Judged {

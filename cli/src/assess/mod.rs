@@ -8,20 +8,20 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use headroom::Analysis;
 use headroom::assess::Assessment;
 use headroom::base::problem::{Problem, Severity};
 use headroom::format::export::markdown;
 use headroom::format::import::{self, Opened};
 use headroom::format::report::{self, Options, Report};
+use headroom::format::text;
 use headroom::model::Plan;
-use headroom::report::blocks::Block;
 use headroom::report::fleet::FleetCluster;
-use headroom::report::{advice, summary, title};
+use headroom::report::{summary, title};
 use headroom::settings::Effort;
 use headroom::survival::Verdict;
 
 use crate::answer::{Answer, line};
-use crate::text;
 use clusters::Found;
 use formats::Judged;
 
@@ -253,26 +253,23 @@ impl Assessed {
             && !matches!(format, Format::Junit | Format::Prometheus)
     }
 
-    /// The report for other programs.
-    fn report(&self) -> Report {
-        report::of(&self.plan, &self.assessment, &self.options)
+    fn analysis(&self) -> Analysis<'_> {
+        let effort = self.options.effort.steps(&self.plan);
+        Analysis::from_assessment(&self.plan, &self.assessment, effort)
     }
 
-    /// The text for people; empty if there are no answers.
+    /// The report for other programs.
+    fn report(&self) -> Report {
+        report::from_analysis(&self.analysis(), &self.options)
+    }
+
+    /// The text for people.
     fn text(&self, details: bool) -> String {
-        let answers = self.assessment.answers.as_ref();
-        answers.map_or_else(
-            || without_answers(&self.plan),
-            |answers| {
-                let (plan, options) = (&self.plan, &self.options);
-                let text = text::of(plan, &self.assessment, answers, options, details);
-                if self.platforms {
-                    format!("{text}{}", platforms(plan, details))
-                } else {
-                    text
-                }
-            },
-        )
+        let mut text = text::from_analysis(&self.analysis(), &self.options, details);
+        if self.platforms && self.assessment.answers.is_some() {
+            text += &text::platforms(&Analysis::new(&self.plan, Effort::THOROUGH), details);
+        }
+        text
     }
 
     /// The text for a ticket.
@@ -301,25 +298,6 @@ impl Assessed {
     }
 }
 
-/// The same plan on every platform; what differs in each only with details.
-fn platforms(plan: &Plan, details: bool) -> String {
-    let text = advice::advice(plan, "platforms", Effort::THOROUGH).map(|mut text| {
-        let tables = text.blocks.iter_mut().filter_map(|block| match block {
-            Block::Table(table) if !details => Some(table),
-            _ => None,
-        });
-        let rows = tables.flat_map(|table| &mut table.rows);
-        rows.for_each(|row| row.details = None);
-        text
-    });
-    let lines = text.into_iter().flat_map(text::advised);
-    let lines = lines.map(|line| format!("  {}\n", text::printable(&line)));
-    format!(
-        "\nWhat another platform changes\n{}",
-        lines.collect::<String>()
-    )
-}
-
 /// Why an inventory that is not whole meets no requirement; `None`: it is whole.
 fn doubts(problems: &[Problem]) -> Option<String> {
     let doubtful = problems.iter().filter(|one| import::leaves_rows_out(one));
@@ -332,15 +310,4 @@ fn doubts(problems: &[Problem]) -> Option<String> {
             codes.join(", ")
         )
     })
-}
-
-/// What is said about a plan that has errors: how many hosts it needs, if it has VMs only.
-fn without_answers(plan: &Plan) -> String {
-    let needed = headroom::report::advice::needed(plan, Effort::INTERACTIVE);
-    let lines = needed.map(text::advised).unwrap_or_default();
-    if lines.is_empty() {
-        String::new()
-    } else {
-        format!("No host yet: {}\n", lines.join("\n"))
-    }
 }

@@ -3,6 +3,7 @@
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 pub mod advice;
+pub mod analysis;
 pub mod outage;
 pub mod proof;
 pub mod readiness;

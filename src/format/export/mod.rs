@@ -41,20 +41,19 @@ use serde::Serialize;
 use svg::svg;
 
 use super::document;
-use crate::assess::{Answers, Assessment, assess};
+use crate::analysis::Analysis;
+use crate::assess::{Answers, Assessment};
 use crate::chart::curves::curves;
 use crate::chart::{Drawing, hosts::hosts};
-use crate::migration::schedule::patch_night;
 use crate::model::Plan;
 use crate::packing::bounds::Reason;
 use crate::placement::Answer;
 use crate::proof::{self, Formula};
-use crate::report::advice::advice;
+use crate::report::advice::describe;
 use crate::report::blocks::{AdviceText, Block};
 use crate::report::placement::{self, PlacementRow};
 use crate::report::{levels, migration, operations, pairs, restarts, summary, title};
 use crate::settings::Effort;
-use crate::survival::deeper;
 
 /// A file to be saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -125,6 +124,12 @@ const PICTURES: [(&str, &str, usize); 7] = [
 /// # Ok::<(), &str>(())
 /// ```
 pub fn exported(plan: &Plan, kind: &str, effort: Effort) -> Option<Exported> {
+    from_analysis(&Analysis::new(plan, effort), kind)
+}
+
+/// The same as [`exported`], from an existing analysis.
+pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
+    let plan = analysis.plan();
     let file = |suffix: &str, media_type: &'static str, text: String| Exported {
         name: file_name(&plan.name, suffix),
         media_type,
@@ -139,16 +144,17 @@ pub fn exported(plan: &Plan, kind: &str, effort: Effort) -> Option<Exported> {
     }
     let chart_suffix = format!("-{kind}.svg");
     if let Some((.., topic, number)) = PICTURES.iter().find(|(known, ..)| *known == kind) {
-        let drawing = picture(advice(plan, topic, effort)?, *number)?;
+        let drawing = picture(describe(analysis, topic)?, *number)?;
         return Some(file(
             &chart_suffix,
             "image/svg+xml",
             svg(&drawing, &title(plan)),
         ));
     }
-    let assessment = settled(plan, kind, effort);
+    let analysis = settled(analysis, kind);
+    let assessment = analysis.assessment();
     if kind == "report" {
-        let sections = summary::summary(plan, &assessment, Effort::INTERACTIVE);
+        let sections = summary::summary(plan, assessment, Effort::INTERACTIVE);
         let text = markdown(&title(plan), &sections);
         return Some(file("-report.md", "text/markdown;charset=utf-8", text));
     }
@@ -173,18 +179,18 @@ pub fn exported(plan: &Plan, kind: &str, effort: Effort) -> Option<Exported> {
                 _ => file("-no.pbp", TEXT, proof),
             }
         }
-        "schedule" => file("-schedule.csv", CSV, schedule(plan, answers, effort)),
+        "schedule" => file("-schedule.csv", CSV, schedule(&analysis)?),
         "moves" | "fewest-moves" => {
             let script = match kind {
                 "moves" => steps::to_planned(plan, answers),
-                _ => steps::fewest(plan, answers, effort),
+                _ => steps::fewest(plan, answers, analysis.moves()?),
             };
             let suffix = format!("-{kind}.{}", commands::ending(plan.platform));
             let text = commands::commands(plan.platform, &script);
             file(&suffix, TEXT, text)
         }
         _ => {
-            let drawing = chart(kind, plan, &assessment, answers)?;
+            let drawing = chart(kind, plan, assessment, answers)?;
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
     })
@@ -192,8 +198,9 @@ pub fn exported(plan: &Plan, kind: &str, effort: Effort) -> Option<Exported> {
 
 /// Why there is no file of a kind, in a sentence.
 pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
-    let assessment = settled(plan, kind, effort);
-    let Some(answers) = &assessment.answers else {
+    let analysis = Analysis::new(plan, effort);
+    let analysis = settled(&analysis, kind);
+    let Some(answers) = analysis.answers() else {
         return "The plan has errors: “headroom assess” says which.".to_owned();
     };
     let why = match (kind, proof::refutation(answers).map(|why| why.reason)) {
@@ -215,19 +222,8 @@ pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
 }
 
 /// The answers of which a file of a kind is made.
-fn settled(plan: &Plan, kind: &str, effort: Effort) -> Assessment {
-    let mut assessment = assess(plan, Effort::INTERACTIVE);
-    if let Some(answers) = &mut assessment.answers {
-        // As the page's worker does.
-        let all = matches!(kind, "report" | "levels");
-        answers.settle(plan, effort, all);
-        if all {
-            let mut levels = answers.levels.clone();
-            deeper::count(&answers.situation(), &mut levels, effort, &mut |_, _| {});
-            answers.levels = levels;
-        }
-    }
-    assessment
+fn settled<'a>(analysis: &'a Analysis, kind: &str) -> Analysis<'a> {
+    analysis.settled(matches!(kind, "report" | "levels"))
 }
 
 /// The rows of the planned placement.
@@ -243,12 +239,12 @@ fn placed(answers: &Answers) -> Option<Vec<PlacementRow>> {
 }
 
 /// Every move of the night in which all hosts are patched.
-fn schedule(plan: &Plan, answers: &Answers, effort: Effort) -> String {
-    let night = patch_night(plan, &answers.cluster, &answers.placement, effort);
-    schedule_csv(
-        operations::stops(&answers.cluster, &night)
+fn schedule(analysis: &Analysis) -> Option<String> {
+    let (answers, night) = (analysis.answers()?, analysis.patch_night()?);
+    Some(schedule_csv(
+        operations::stops(&answers.cluster, night)
             .chain(operations::rows(&answers.cluster, &night.schedule)),
-    )
+    ))
 }
 
 /// A chart that the page shows by itself.

@@ -3,14 +3,13 @@
 
 use super::commands::{Mode, Script, VmMove};
 use crate::advice::moves::{
-    Advice, Move, MoveMethod, MoveTime, Moves, between, fewest_moves, move_times, moves_towards,
+    Advice, Move, MoveMethod, MoveTime, Moves, between, move_times, moves_towards,
 };
 use crate::assess::Answers;
 use crate::cluster::{HostIndex, VmIndex};
 use crate::model::{Plan, Power};
 use crate::placement::Answer;
 use crate::report;
-use crate::settings::Effort;
 use crate::units::duration;
 
 /// The moves from where the VMs run now to the planned placement.
@@ -42,20 +41,14 @@ pub(super) fn to_planned(plan: &Plan, answers: &Answers) -> Script {
 }
 
 /// The fewest moves that make the cluster safe.
-pub(super) fn fewest(plan: &Plan, answers: &Answers, effort: Effort) -> Script {
-    let advice = fewest_moves(
-        &answers.cluster,
-        &answers.planned,
-        &answers.migration,
-        effort,
-    );
-    let text = report::moves::moves(&answers.cluster, &advice);
+pub(super) fn fewest(plan: &Plan, answers: &Answers, advice: &Advice) -> Script {
+    let text = report::moves::moves(&answers.cluster, advice);
     let sentences = [text.headline]
         .into_iter()
         .chain(text.times)
         .chain(text.notes);
     let mut script = about(plan, sentences);
-    if let Advice::Moves(found) = &advice {
+    if let Advice::Moves(found) = advice {
         take(&mut script, plan, answers, found);
     }
     script

@@ -8,9 +8,10 @@ use super::number::Number;
 use super::placement::VmSize;
 use super::reason::Impossible;
 use crate::advice::{self, At, SmallestHost as Smallest};
+use crate::analysis::Analysis;
 use crate::model::{Plan, ProbeVm};
 use crate::placement::Answer;
-use crate::report::advice::all;
+use crate::report::advice::describe_all;
 use crate::report::blocks::{AdviceText, Block, Row};
 use crate::settings::Effort;
 use crate::survival::Cause;
@@ -172,12 +173,18 @@ pub struct Month {
 impl Advice {
     /// Advice about a plan; nothing is said about one with errors.
     pub fn of(plan: &Plan, effort: Effort) -> Advice {
-        let hosts = advice::hosts_to_buy(plan, effort);
+        Advice::new(&Analysis::new(plan, effort))
+    }
+
+    pub(super) fn new(analysis: &Analysis) -> Advice {
         Advice {
-            hosts_to_buy: hosts.iter().map(HostsToBuy::of).collect(),
-            frontier: advice::frontier(plan, effort).map(|frontier| Frontier::of(&frontier)),
-            growth: advice::growth(plan, effort).map(|growth| Growth::of(&growth)),
-            answers: all(plan, effort).into_iter().map(Answered::of).collect(),
+            hosts_to_buy: analysis.hosts_to_buy().iter().map(HostsToBuy::of).collect(),
+            frontier: analysis.frontier().map(Frontier::of),
+            growth: analysis.growth().map(Growth::of),
+            answers: describe_all(analysis)
+                .into_iter()
+                .map(Answered::of)
+                .collect(),
         }
     }
 }
@@ -252,9 +259,8 @@ fn vm_size(size: ProbeVm) -> VmSize {
 
 impl HostsToBuy {
     /// What a plan needs that has no host in service.
-    pub(super) fn needed(plan: &Plan, effort: Effort) -> Vec<HostsToBuy> {
-        let needed = advice::hosts::hosts_needed(plan, effort);
-        needed.iter().map(HostsToBuy::of).collect()
+    pub(super) fn needed(analysis: &Analysis) -> Vec<HostsToBuy> {
+        analysis.hosts_needed().iter().map(HostsToBuy::of).collect()
     }
 
     fn of(bought: &advice::Purchases) -> HostsToBuy {

@@ -49,7 +49,8 @@ mod storage;
 
 use serde::Serialize;
 
-use crate::assess::{self, Answers, Assessment};
+use crate::analysis::Analysis;
+use crate::assess::{self, Assessment};
 use crate::model::Plan;
 
 pub use advice::{Advice, HostsToBuy};
@@ -150,7 +151,16 @@ pub fn assessment(plan: &Plan, options: &Options) -> (Plan, Assessment) {
 
 /// The report of an assessment of this plan.
 pub fn of(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
-    let sections = |answers: &Answers| sections(plan, assessment, answers, options);
+    let effort = options.effort.steps(plan);
+    from_analysis(
+        &Analysis::from_assessment(plan, assessment, effort),
+        options,
+    )
+}
+
+/// The report of an analysis. `options` selects the sections; the analysis has its own effort.
+pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
+    let (plan, assessment) = (analysis.plan(), analysis.assessment());
     Report {
         format: FORMAT,
         version: VERSION,
@@ -162,27 +172,18 @@ pub fn of(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
         operations: Operations::of(plan),
         hosts: HostMemory::of(plan),
         problems: problems(&assessment.problems, Some(plan)),
-        answers: assessment.answers.as_ref().map(sections),
+        answers: sections(analysis, options),
         hosts_needed: match assessment.answers {
             Some(_) => Vec::new(),
-            None => HostsToBuy::needed(plan, options.effort.steps(plan)),
+            None => HostsToBuy::needed(analysis),
         },
     }
 }
 
-fn sections(
-    plan: &Plan,
-    assessment: &Assessment,
-    answers: &Answers,
-    options: &Options,
-) -> Sections {
-    let effort = options.effort.steps(plan);
-    let losses = if options.outage || options.year {
-        outage::losses(plan, answers, effort)
-    } else {
-        Vec::new()
-    };
-    Sections {
+fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
+    let (plan, assessment, effort) = (analysis.plan(), analysis.assessment(), analysis.effort());
+    let answers = analysis.answers()?;
+    Some(Sections {
         failover_capacity: FailoverCapacity::of(answers, options, effort),
         migration: Migration::from_answers(plan, answers),
         placement: Placement::of(
@@ -192,16 +193,27 @@ fn sections(
             &answers.planned,
             &answers.headroom,
         ),
-        moves: options.moves.then(|| Moves::of(answers, effort)),
-        advice: options.advice.then(|| Advice::of(plan, effort)),
-        readiness: options.advice.then(|| Readiness::of(plan, answers)),
-        rules: options.rules.then(|| Rules::of(plan, answers)),
+        moves: options
+            .moves
+            .then(|| analysis.moves())
+            .flatten()
+            .map(|moves| Moves::new(&answers.cluster, moves)),
+        advice: options.advice.then(|| Advice::new(analysis)),
+        readiness: options.advice.then(|| Readiness::new(analysis)),
+        rules: options.rules.then(|| Rules::new(analysis, answers)),
         patch_night: options
             .schedule
-            .then(|| PatchNight::of(plan, answers, effort)),
-        outages: options.outage.then(|| Outages::of(plan, answers, &losses)),
-        year: options.year.then(|| Year::of(plan, answers, &losses)),
-    }
+            .then(|| PatchNight::new(analysis))
+            .flatten(),
+        outages: options
+            .outage
+            .then(|| Outages::of(plan, answers, analysis.timelines())),
+        year: options
+            .year
+            .then(|| analysis.year())
+            .flatten()
+            .map(Year::new),
+    })
 }
 
 /// The report as JSON for people and files: indented, fields in a fixed order.

@@ -76,6 +76,10 @@ impl Moves {
     pub fn of(answers: &Answers, effort: Effort) -> Moves {
         let cluster = &answers.cluster;
         let advice = fewest_moves(cluster, &answers.planned, &answers.migration, effort);
+        Moves::new(cluster, &advice)
+    }
+
+    pub(super) fn new(cluster: &Cluster, advice: &Advice) -> Moves {
         let nothing = Moves {
             verdict: "none",
             steps: Vec::new(),
@@ -87,7 +91,7 @@ impl Moves {
             longest_blackout_seconds: Number::count(0),
             refutation: None,
         };
-        match advice {
+        match advice.clone() {
             Advice::Safe => nothing,
             Advice::NotKnown { .. } => Moves {
                 verdict: "unknownHosts",

@@ -9,15 +9,12 @@ use super::bands::Band;
 use super::number::Number;
 use super::outage::Derivation;
 use super::reason::Impossible;
-use crate::assess::Answers;
+use crate::analysis::{Analysis, Maintenance};
 use crate::cluster::{Cluster, VmIndex};
 use crate::migration::schedule::bands::{self, Bands};
 use crate::migration::schedule::{
     self, Doubt, HostSchedule, Lane, Short, Step, Wave, Way, WhyDown, WhyQuick,
 };
-use crate::model::Plan;
-use crate::report::operations::other_may_fail;
-use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::settings::ranges::{Range, Unsure};
 use crate::survival::Cause;
@@ -155,30 +152,34 @@ pub struct HostToDrain {
 
 impl PatchNight {
     /// The fastest night, from the tested placement.
-    pub(super) fn of(plan: &Plan, answers: &Answers, effort: Effort) -> PatchNight {
-        let (cluster, placement) = (&answers.cluster, &answers.placement);
-        let night = schedule::patch_night(plan, cluster, placement, effort);
+    pub(super) fn new(analysis: &Analysis) -> Option<PatchNight> {
+        let (plan, cluster) = (analysis.plan(), &analysis.answers()?.cluster);
+        let night = analysis.patch_night()?;
         let schedule = &night.schedule;
-        let bands = bands::night(plan, cluster, placement, &night);
-        let most = bands::matters_most(plan, cluster, placement, &night);
-        let drains = schedule::drain_each(plan, cluster, placement, night.schedule.at_once, effort);
-        let of_drains = bands::drains(plan, cluster, placement, &drains);
-        let (other_unit, others) = match other_may_fail(plan, placement, &night, effort) {
-            Some((unit, holds)) => (Some(unit.word().key), holds),
-            None => (None, Vec::new()),
+        let Maintenance {
+            ranges: bands,
+            main_uncertainty,
+            drains,
+            drain_ranges: of_drains,
+            other_failure,
+            ..
+        } = analysis.maintenance()?;
+        let (other_unit, others) = match other_failure {
+            Some((unit, holds)) => (Some(unit.word().key), holds.as_slice()),
+            None => (None, &[][..]),
         };
-        PatchNight {
+        Some(PatchNight {
             total_seconds: Number::seconds(schedule.total),
             total_band: Band::of(bands.total),
-            matters_most: most.map(Unsure::key),
-            formula: Derivation::of(schedule::explain(plan, &night)),
+            matters_most: main_uncertainty.map(Unsure::key),
+            formula: Derivation::of(schedule::explain(plan, night)),
             hosts_at_once: night.hosts_at_once,
             fewest_waves: night.are_fewest,
             proved: night.is_proved(),
             tolerated_meanwhile: night.tolerates(),
             longest_downtime_seconds: Number::seconds(bands.longest().likely),
             longest_downtime_band: Band::of(bands.longest()),
-            away: away(cluster, &bands),
+            away: away(cluster, bands),
             fall_back: bands
                 .fall_back
                 .iter()
@@ -201,7 +202,7 @@ impl PatchNight {
             hosts: schedule
                 .lanes
                 .iter()
-                .zip(bands::emptying(&night, &bands, (&drains, &of_drains)))
+                .zip(bands::emptying(&night, &bands, (drains, of_drains)))
                 .map(|(lane, emptying)| of_lane(cluster, lane, emptying))
                 .collect(),
             steps: schedule
@@ -211,10 +212,10 @@ impl PatchNight {
                 .collect(),
             drains: drains
                 .iter()
-                .zip(&of_drains)
+                .zip(of_drains)
                 .map(|(drain, bands)| of_drain(cluster, drain, bands))
                 .collect(),
-        }
+        })
     }
 }
 

@@ -18,7 +18,6 @@ use crate::model::Plan;
 use crate::outage::availability::{self, Method, MethodYear, NoYear};
 use crate::outage::storm::NeverStarts;
 use crate::outage::{self, Class, Restarted, Timeline, explain};
-use crate::settings::Effort;
 use crate::settings::choices::Choice;
 
 /// What the death of each host costs.
@@ -227,11 +226,6 @@ impl Outages {
     }
 }
 
-/// The loss of each host in service and of each fault domain, as both answers need it.
-pub(super) fn losses(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Timeline> {
-    outage::timelines(plan, answers, effort)
-}
-
 impl Restarts {
     fn of(cluster: &Cluster, loss: &Timeline) -> Restarts {
         let vm_names = |vms: &[VmIndex]| vms.iter().map(|vm| cluster.vm_name(*vm)).collect();
@@ -280,8 +274,7 @@ fn of_class(class: &Class) -> PriorityTimes {
 
 impl Year {
     /// A year of this plan.
-    pub(super) fn of(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Year {
-        let year = availability::year(plan, answers, timelines);
+    pub(super) fn new(year: &availability::Year) -> Year {
         Year {
             methods: year.methods.iter().map(of_method).collect(),
             failure_units: year.units,
@@ -289,7 +282,7 @@ impl Year {
             chance_beyond: year.beyond,
             chance_beyond_low: year.beyond_between.map(|(low, _)| low),
             chance_beyond_high: year.beyond_between.map(|(_, high)| high),
-            chance_formula: Derivation::of(year.formula),
+            chance_formula: Derivation::of(year.formula.clone()),
             mean_restart_seconds: year.mean_restart.map(|mean| Number::seconds(mean.likely)),
             mean_restart_band: year.mean_restart.map(Band::of),
         }

@@ -9,11 +9,10 @@ use super::bands::Band;
 use super::number::Number;
 use super::outage::never_starts;
 use super::problems::place;
-use crate::assess::Answers;
+use crate::analysis::Analysis;
 use crate::model::{Plan, Service};
-use crate::outage::service::{self, Alternative, ServiceAnswer, SiteLoss};
-use crate::readiness::{self, Finding, Level, Severity, State};
-use crate::settings::Effort;
+use crate::outage::service::{Alternative, ServiceAnswer, SiteLoss};
+use crate::readiness::{Finding, Level, Severity, State};
 use crate::settings::choices::Choice;
 
 /// What the checks of the stack say, and how long services are away.
@@ -98,17 +97,15 @@ pub struct TimesAway {
 }
 
 impl Readiness {
-    pub(super) fn of(plan: &Plan, answers: &Answers) -> Readiness {
-        let findings = readiness::readiness(plan, answers).into_iter();
-        // As quick as the sentences about them: one answer for all.
-        let services = service::services(plan, answers, Effort::QUICK);
+    pub(super) fn new(analysis: &Analysis) -> Readiness {
+        let (plan, findings) = (analysis.plan(), analysis.readiness().iter().cloned());
         Readiness {
             checks: findings.map(|one| CheckResult::of(plan, one)).collect(),
             services: plan
                 .services
                 .iter()
-                .zip(services)
-                .map(|(service, answer)| ServiceTimes::of(service, &answer))
+                .zip(analysis.services())
+                .map(|(service, answer)| ServiceTimes::of(service, answer))
                 .collect(),
         }
     }

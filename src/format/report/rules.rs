@@ -4,11 +4,13 @@
 
 use serde::Serialize;
 
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::model::Plan;
 use crate::report::blocks::{Row, Table};
 use crate::report::rules::{figures, headline, why};
-use crate::rules::{Agreement, Compared, Says, compare, hosts_to_lose};
+use crate::rules::{Agreement, Compared, Says, hosts_to_lose};
+use crate::settings::Effort;
 
 /// Every vendor's rule beside the proved answer.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -54,11 +56,18 @@ pub struct FigureTable {
 impl Rules {
     /// Every rule, with the documented defaults.
     pub fn of(plan: &Plan, answers: &Answers) -> Rules {
-        let compared = compare(plan, answers);
+        Rules::new(
+            &Analysis::from_answers(plan, answers, Effort::QUICK),
+            answers,
+        )
+    }
+
+    pub(super) fn new(analysis: &Analysis, answers: &Answers) -> Rules {
+        let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
         Rules {
             failures: answers.cluster.failures,
             hosts: hosts_to_lose(&answers.cluster),
-            headline: headline(answers, &compared),
+            headline: headline(answers, compared),
             rules: compared
                 .iter()
                 .map(|one| RuleResult::of(plan, answers, one))

@@ -1,6 +1,7 @@
 //! What does a worker remember from question to question? The plan that it was asked about last,
 //! with everything found out about it, and the tables that are being imported.
 
+use headroom::Analysis;
 use headroom::assess::{Answers, Assessment, Refined, assess};
 use headroom::model::{Plan, PlatformId};
 use headroom::settings::Effort;
@@ -16,6 +17,7 @@ pub struct Desk {
     bytes: Vec<u8>,
     plan: Option<Plan>,
     known: Option<Known>,
+    analysis: Option<Analysis<'static>>,
     /// Files that are being imported.
     pub tables: Tables,
 }
@@ -72,12 +74,23 @@ impl Desk {
         self.bytes = bytes.to_vec();
         self.plan = decode(bytes);
         self.known = None;
+        self.analysis = None;
     }
 
     /// The plan that the question is about.
     pub fn plan(&self) -> Plan {
         let plan = self.plan.clone();
         plan.unwrap_or_else(|| Plan::empty("", PlatformId::HyperV2022))
+    }
+
+    /// The thorough analysis of the plan. It keeps its results until the plan changes.
+    pub fn analysis(&mut self) -> &Analysis<'static> {
+        let analysis = self.analysis.take().unwrap_or_else(|| {
+            let plan = self.plan();
+            let effort = Effort::thorough(&plan);
+            Analysis::owning(plan, effort)
+        });
+        self.analysis.insert(analysis)
     }
 
     /// The plan, and what is known about it.

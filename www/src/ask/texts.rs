@@ -1,9 +1,7 @@
 //! Plans as texts: what the browser keeps, links, files.
 
-use headroom::format::export::exported;
-use headroom::format::{document, link};
+use headroom::format::{document, export, link};
 use headroom::model::Plan;
-use headroom::settings::Effort;
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, Desk};
@@ -122,8 +120,7 @@ impl Ask for ToExport {
     type Answer = Option<Exported>;
 
     fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let plan = desk.plan();
-        let file = exported(&plan, &self.0, Effort::thorough(&plan))?;
+        let file = export::from_analysis(desk.analysis(), &self.0)?;
         Some(Exported {
             name: file.name,
             media_type: file.media_type.to_owned(),

@@ -3,7 +3,7 @@
 use headroom::assess::Answers;
 use headroom::base::explain::Explanation;
 use headroom::model::Plan;
-use headroom::report::advice::{advice, effect, next_with_parts, runway};
+use headroom::report::advice::{describe, describe_next, describe_runway, effect};
 use headroom::report::blocks::AdviceText;
 use headroom::report::compare::compare;
 use headroom::report::explain::about;
@@ -22,8 +22,8 @@ impl Ask for Topic {
     type Answer = Option<AdviceText>;
 
     fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let plan = desk.plan();
-        topic::of_page(&plan, &self.0).or_else(|| advice(&plan, &self.0, Effort::thorough(&plan)))
+        let analysis = desk.analysis();
+        topic::of_page(analysis.plan(), &self.0).or_else(|| describe(analysis, &self.0))
     }
 }
 
@@ -51,11 +51,10 @@ impl Ask for Glance {
     type Answer = Option<AdviceText>;
 
     fn answer(self, desk: &mut Desk, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let plan = desk.plan();
-        let effort = Effort::thorough(&plan);
+        let analysis = desk.analysis();
         match self {
-            Glance::Next => next_with_parts(&plan, effort, &mut |part| tell(Some(part))),
-            Glance::Runway => runway(&plan, effort),
+            Glance::Next => describe_next(analysis, &mut |part| tell(Some(part))),
+            Glance::Runway => describe_runway(analysis),
         }
     }
 }

@@ -63,6 +63,8 @@ impl fmt::Display for Problem {
     }
 }
 
+impl std::error::Error for Problem {}
+
 impl Problem {
     /// A problem that prevents any answer.
     pub fn error(code: u16, place: Place, cause: String, action: &str) -> Problem {

@@ -6,8 +6,8 @@ use super::blocks::{AdviceText, Block, Cell, Row, Table};
 use super::fleet::{FleetCluster, became};
 use super::moves::{MovesText, moves};
 use super::words::exact_memory;
-use crate::advice::moves::fewest_moves;
-use crate::assess::{Assessment, assess};
+use crate::analysis::Analysis;
+use crate::assess::Assessment;
 use crate::base::Status;
 use crate::cluster::sizing::running_memory;
 use crate::model::{HostGroup, Plan, VmGroup};
@@ -30,8 +30,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> AdviceText {
     let both = plans.map(|(title, plan)| Side {
         title,
         plan,
-        assessment: assess(plan, effort),
-        effort,
+        analysis: Analysis::new(plan, effort),
     });
     let titles = plans.map(|(title, _)| title);
     let moves = both.each_ref().map(Side::moves);
@@ -66,17 +65,16 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> AdviceText {
 struct Side<'a> {
     title: &'a str,
     plan: &'a Plan,
-    assessment: Assessment,
-    effort: Effort,
+    analysis: Analysis<'a>,
 }
 
 impl Side<'_> {
     /// The moves that make the plan safe; `None`: there is no answer about it.
     fn moves(&self) -> Option<MovesText> {
-        let answers = self.assessment.answers.as_ref()?;
-        let (cluster, planned) = (&answers.cluster, &answers.planned);
-        let advice = fewest_moves(cluster, planned, &answers.migration, self.effort);
-        Some(moves(cluster, &advice))
+        Some(moves(
+            &self.analysis.answers()?.cluster,
+            self.analysis.moves()?,
+        ))
     }
 }
 
@@ -84,7 +82,7 @@ impl Side<'_> {
 fn headline(both: &[Side; 2]) -> String {
     let [before, now] = both
         .each_ref()
-        .map(|side| FleetCluster::of(side.title, side.plan, &side.assessment));
+        .map(|side| FleetCluster::of(side.title, side.plan, side.analysis.assessment()));
     match became(&before, &now, "") {
         Some((_, sentence)) => sentence,
         None => format!("The verdict is the same: {}", now.verdict),
@@ -128,24 +126,26 @@ fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     type Show = fn(&Side) -> Figure;
     const VERDICT: &str = "Verdict";
     let rows: [(&str, Show); 12] = [
-        (VERDICT, |side| Figure::Text(verdict_cell(&side.assessment))),
+        (VERDICT, |side| {
+            Figure::Text(verdict_cell(side.analysis.assessment()))
+        }),
         ("Name", |side| Figure::Text(side.plan.name.clone().into())),
         ("Platform", |side| {
             Figure::Text(side.plan.platform_facts().name.into())
         }),
         ("Failures to tolerate", |side| {
-            Figure::Count(side.assessment.policy.tolerate.value.into())
+            Figure::Count(side.analysis.assessment().policy.tolerate.value.into())
         }),
         ("Failures that are survived", |side| {
-            let answers = side.assessment.answers.as_ref();
+            let answers = side.analysis.assessment().answers.as_ref();
             match answers.and_then(|answers| answers.tolerated()) {
                 Some(most) => Figure::Count(most.into()),
                 None => Figure::Text("none".into()),
             }
         }),
         ("Headroom", |side| {
-            let answers = side.assessment.answers.as_ref();
-            let probe = probe(side.plan, &side.assessment.policy);
+            let answers = side.analysis.assessment().answers.as_ref();
+            let probe = probe(side.plan, &side.analysis.assessment().policy);
             let sentence = answers.map(|answers| headroom(answers, probe).sentence);
             Figure::Text(sentence.unwrap_or("–".to_owned()).into())
         }),
@@ -159,7 +159,7 @@ fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
         }),
         ("VMs", |side| Figure::Count(side.plan.vm_count())),
         ("Memory of the VMs", |side| {
-            let policy = &side.assessment.policy;
+            let policy = &side.analysis.assessment().policy;
             let vms = side.plan.vms.iter();
             Figure::Memory(sum(vms.map(|vm| (running_memory(policy, vm), vm.count))))
         }),

@@ -7,16 +7,15 @@ pub mod learned;
 mod picture;
 pub mod times;
 
-use std::cmp::Reverse;
 use std::time::Duration;
 
+use crate::analysis::{Analysis, FullestDrain};
 use crate::assess::Answers;
 use crate::base::sorting::sort_by;
 use crate::base::words::{verb, vms};
 use crate::chart::Drawing;
 use crate::chart::curves::Curves;
 use crate::chart::drawing::{Tone, legend};
-use crate::cluster::Dimension;
 use crate::migration::band::{Bands, Range};
 use crate::migration::schedule;
 use crate::migration::{Environment, Obstacle, Outcome, VmTimes};
@@ -190,32 +189,30 @@ pub fn typical_workload(plan: &Plan) -> Workload {
 
 /// How long it takes to empty the host whose VMs have most memory, as the maintenance has it.
 pub fn emptying(plan: &Plan, answers: &Answers, effort: Effort) -> String {
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let mut memory = vec![0i64; cluster.hosts.len()];
-    for unit in cluster.unit_indices() {
-        if let Some(host) = placement.host_of(unit) {
-            memory[host] += cluster.kind_of(unit).running.demand[Dimension::Memory];
-        }
-    }
-    let fullest = cluster
-        .hosts_in_service()
-        .max_by_key(|host| (memory[*host], Reverse(*host)));
-    let Some(host) = fullest.filter(|host| memory[*host] > 0) else {
+    describe_fullest_drain(&Analysis::from_answers(plan, answers, effort))
+}
+
+pub(super) fn describe_fullest_drain(analysis: &Analysis) -> String {
+    let (
+        Some(Answers { cluster, .. }),
+        Some(FullestDrain {
+            host,
+            drain,
+            ranges,
+            ..
+        }),
+    ) = (analysis.answers(), analysis.fullest_drain())
+    else {
         return "No host carries a VM.".to_owned();
     };
-    let night = schedule::patch_night(plan, cluster, placement, effort);
-    let emptied = (host, night.schedule.at_once);
-    let drain = schedule::drain_host(plan, cluster, placement, emptied, effort);
-    let alone = std::slice::from_ref(&drain);
-    let bands = schedule::bands::drains(plan, cluster, placement, alone);
     let steps = &drain.schedule.steps;
     let stay = steps
         .iter()
         .filter(|step| matches!(step.way, schedule::Way::ShutDown(_)))
         .count() as u64;
     let moved = steps.len() as u64 - stay;
-    let name = cluster.host_name(host);
-    match (moved, bands.first()) {
+    let name = cluster.host_name(*host);
+    match (moved, ranges) {
         (0, _) | (_, None) => format!("None of the VMs on {name}, the fullest host, can move."),
         (_, Some(bands)) => {
             let at_once = match drain.schedule.at_once {

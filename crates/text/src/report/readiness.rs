@@ -1,19 +1,25 @@
 //! Is the whole stack highly available? A table for each level, and what comes first.
 
 use super::blocks::{AdviceText, Block, Cell, Row, Table};
-use super::services::services;
+use super::services::describe_services;
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::base::Status;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::{counted, list};
 use crate::model::Plan;
-use crate::readiness::{Finding, Level, Severity, State, readiness as check, unknown_codes};
+use crate::readiness::{Finding, Level, Severity, State, unknown_codes};
 use crate::report::input::InputPlace;
+use crate::settings::Effort;
 use crate::units::count;
 
 /// All findings.
 pub fn readiness(plan: &Plan, answers: &Answers) -> AdviceText {
-    let findings = by_severity(plan, answers);
+    describe(&Analysis::from_answers(plan, answers, Effort::QUICK))
+}
+
+pub(super) fn describe(analysis: &Analysis) -> AdviceText {
+    let (plan, findings) = (analysis.plan(), by_severity(analysis));
     let number =
         |is: fn(&State) -> bool| findings.iter().filter(|one| is(&one.state)).count() as u64;
     let missing = number(|state| *state == State::Missing);
@@ -40,14 +46,14 @@ pub fn readiness(plan: &Plan, answers: &Answers) -> AdviceText {
     blocks.extend(unknown(plan).map(Block::Note));
     blocks.push(Block::Table(scorecard(&findings)));
     blocks.extend(gravest(plan, &findings).map(Block::Table));
-    blocks.extend(services(plan, answers).map(Block::Table));
+    blocks.extend(describe_services(analysis).map(Block::Table));
     blocks.extend(Level::ALL.map(|level| Block::Table(of_level(plan, &findings, level))));
     AdviceText { headline, blocks }
 }
 
 /// What is missing, and which risks are accepted: for a report, in which the rest would only be long.
-pub(super) fn risks(plan: &Plan, answers: &Answers) -> Vec<Block> {
-    let findings = by_severity(plan, answers);
+pub(super) fn risks(analysis: &Analysis) -> Vec<Block> {
+    let (plan, findings) = (analysis.plan(), by_severity(analysis));
     let is_risk = |one: &&Finding| matches!(one.state, State::Missing | State::Accepted(_));
     let risks = findings.iter().filter(is_risk);
     let rows: Vec<Row> = risks.map(|one| row(plan, one)).collect();
@@ -64,7 +70,7 @@ pub(super) fn risks(plan: &Plan, answers: &Answers) -> Vec<Block> {
     })];
     blocks.push(Block::Table(scorecard(&findings)));
     blocks.extend(unknown(plan).map(Block::Note));
-    blocks.extend(services(plan, answers).map(Block::Table));
+    blocks.extend(describe_services(analysis).map(Block::Table));
     if !rows.is_empty() {
         let caption = "What is missing, and risks that are accepted";
         blocks.push(Block::Table(Table::new(caption, HEADS, rows)));
@@ -73,8 +79,8 @@ pub(super) fn risks(plan: &Plan, answers: &Answers) -> Vec<Block> {
 }
 
 /// Every finding, the gravest checks first, then by code.
-fn by_severity(plan: &Plan, answers: &Answers) -> Vec<Finding> {
-    let mut findings = check(plan, answers);
+fn by_severity(analysis: &Analysis) -> Vec<Finding> {
+    let mut findings = analysis.readiness().to_vec();
     let number = |code: &str| code.get(1..).and_then(|number| number.parse::<u32>().ok());
     sort_by_key(&mut findings, |one| {
         let code = one.check.code;

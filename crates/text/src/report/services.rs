@@ -5,13 +5,12 @@ use super::blocks::{Block, Cell, Details, Row, Table};
 use super::migration::with_range;
 use super::protection::{EVENTS, advised, compared, figures, if_a_site_fails, lost, lost_in, site};
 use crate::advice::worth::of_all_hosts;
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::base::Status;
 use crate::cluster::{Vm, VmIndex};
 use crate::model::{Plan, Service, SharedDisk, Takeover, VmGroup};
-use crate::outage::service::{
-    CALLED, ServiceAnswer, SiteLoss, services as answer, until_noticed, until_restarted,
-};
+use crate::outage::service::{CALLED, ServiceAnswer, SiteLoss, until_noticed, until_restarted};
 use crate::report::words::hosts;
 use crate::settings::Effort;
 use crate::settings::service::{groups, restarts_from_copy};
@@ -19,14 +18,18 @@ use crate::units::{count, duration, shown};
 
 /// A row for each service; nothing where the plan names none.
 pub fn services(plan: &Plan, answers: &Answers) -> Option<Table> {
-    let answered = answer(plan, answers, Effort::QUICK);
+    describe_services(&Analysis::from_answers(plan, answers, Effort::QUICK))
+}
+
+pub(super) fn describe_services(analysis: &Analysis) -> Option<Table> {
+    let (plan, answers) = (analysis.plan(), analysis.answers()?);
     let has_price = |service: &Service| service.outage_hour.is_some();
     let is_priced = plan.services.iter().any(has_price);
     let of_all_hosts = is_priced.then(|| of_all_hosts(plan, answers)).flatten();
     let rows: Vec<Row> = plan
         .services
         .iter()
-        .zip(&answered)
+        .zip(analysis.services())
         .map(|(service, one)| of_service(plan, service, one, answers, of_all_hosts))
         .collect();
     let [patched, crashes, host_patched, fails, site] = EVENTS;

@@ -3,6 +3,7 @@
 //! Everything is worded by the other modules of [`crate::report`]; here it is put in order.
 
 use super::blocks::{Block, Cell, Row, Table};
+use crate::analysis::Analysis;
 use crate::assess::{Answers, Assessment};
 use crate::base::Status;
 use crate::base::problem::Severity;
@@ -12,7 +13,7 @@ use crate::chart::hosts::BarState;
 use crate::chart::levels::Survived;
 use crate::model::Plan;
 use crate::placement::Answer;
-use crate::report::advice::needed;
+use crate::report::advice::describe_needed;
 use crate::report::migration::times::times_with_ranges;
 use crate::report::words::{exact_memory, vm_name};
 use crate::report::{
@@ -37,6 +38,12 @@ pub struct Section {
 /// Everything about a plan that belongs in a ticket. Without answers it has the problems, and how many hosts are
 /// needed where there is none.
 pub fn summary(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Section> {
+    sections(&Analysis::from_assessment(plan, assessment, effort))
+}
+
+/// The sections of the report for a ticket.
+pub fn sections(analysis: &Analysis) -> Vec<Section> {
+    let (plan, assessment, effort) = (analysis.plan(), analysis.assessment(), analysis.effort());
     let mut sections = Vec::new();
     if let Some(answers) = &assessment.answers {
         sections.push(section("Verdict", verdict_blocks(answers)));
@@ -47,11 +54,11 @@ pub fn summary(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Sect
             host_table(plan, assessment, answers, effort),
         ));
         sections.push(section("Placement", placed(answers)));
-        sections.push(section("Migration", times(plan, answers, effort)));
-        sections.push(section("Validate", readiness::risks(plan, answers)));
+        sections.push(section("Migration", times(analysis, answers)));
+        sections.push(section("Validate", readiness::risks(analysis)));
     }
     if assessment.answers.is_none()
-        && let Some(needed) = needed(plan, effort)
+        && let Some(needed) = describe_needed(analysis)
     {
         let blocks = notes([needed.headline]).into_iter().chain(needed.blocks);
         sections.push(section("Hosts needed", blocks.collect()));
@@ -214,15 +221,15 @@ fn placed(answers: &Answers) -> Vec<Block> {
     blocks
 }
 
-fn times(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Block> {
-    let times = &answers.migration;
+fn times(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+    let (plan, times) = (analysis.plan(), &answers.migration);
     let table = times_with_ranges(plan, times, MOST_ROWS);
     let mut blocks = notes([migration::takeaway(plan, times)]);
     if !table.rows.is_empty() {
         blocks.push(Block::Table(table));
     }
     blocks.extend(and_more(times.len(), "group", "groups"));
-    blocks.extend(notes([migration::emptying(plan, answers, effort)]));
+    blocks.extend(notes([migration::describe_fullest_drain(analysis)]));
     blocks
 }
 

@@ -5,8 +5,9 @@ use super::super::blocks::{AdviceText, Block, Table};
 use super::super::ground::with_caveat;
 use super::super::headroom::condition;
 use super::super::quorum::assumed;
-use crate::advice::hosts::{ClassPurchase, hosts_needed};
+use crate::advice::hosts::ClassPurchase;
 use crate::advice::{At, Enclosed, Mix, Purchases, SmallestHost, Tried};
+use crate::analysis::Analysis;
 use crate::base::words::{are, counted, list};
 use crate::cluster::{Cluster, Dimension};
 use crate::model::{HostGroup, Plan};
@@ -19,8 +20,13 @@ use crate::units::{Memory, count, shown};
 
 /// How many hosts a plan needs that has VMs and no host in service; `None`: it has one, or describes none.
 pub fn needed(plan: &Plan, effort: Effort) -> Option<AdviceText> {
-    let needed = hosts_needed(plan, effort);
-    (!needed.is_empty()).then(|| hosts(Loss::of_plan(plan), &needed))
+    describe_needed(&Analysis::new(plan, effort))
+}
+
+/// Describes the hosts that a plan needs if it has VMs but no host in service.
+pub fn describe_needed(analysis: &Analysis) -> Option<AdviceText> {
+    let needed = analysis.hosts_needed();
+    (!needed.is_empty()).then(|| hosts(Loss::of_plan(analysis.plan()), needed))
 }
 
 /// What must be bought, for each number of failures.

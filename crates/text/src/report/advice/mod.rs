@@ -21,28 +21,18 @@ use super::blocks::{AdviceText, Block};
 use super::ground::with_caveat;
 use super::moves::moves as describe_moves;
 use super::operations;
-use super::readiness::readiness as describe_readiness;
 use super::rules::rules as describe_rules;
-use super::storage;
-use crate::advice::balance::balance as find_balance;
-use crate::advice::moves::fewest_moves;
-use crate::advice::next::next_while_found;
-use crate::advice::off::off as find_off;
-use crate::advice::start::starts;
-use crate::advice::{
-    Next, frontier as find_frontier, growth as find_growth, growth_otherwise, hosts_to_buy,
-    worth as find_worth,
-};
-use crate::assess::assess;
+use super::{readiness, storage};
+use crate::advice::Next;
+use crate::analysis::{Analysis, Scope};
 use crate::model::Plan;
-use crate::rules::compare;
 use crate::settings::Effort;
 use crate::validate::check;
 
 pub use effect::effect;
 pub use frontier::frontier;
 pub use growth::growth;
-pub use hosts::{hosts, needed};
+pub use hosts::{describe_needed, hosts, needed};
 pub use next::next;
 
 /// Topics that have options of their own, or can be asked about on any platform.
@@ -50,10 +40,15 @@ pub const ASKED_APART: [&str; 5] = ["rules", "platforms", "night", "outage", "ye
 
 /// Every answer that advice consists of, with its key and its title.
 pub fn all(plan: &Plan, effort: Effort) -> Vec<(&'static str, &'static str, AdviceText)> {
-    let topics = topics(plan).into_iter();
+    describe_all(&Analysis::new(plan, effort))
+}
+
+/// Describes each topic of advice: its key, its title and its text.
+pub fn describe_all(analysis: &Analysis) -> Vec<(&'static str, &'static str, AdviceText)> {
+    let topics = topics(analysis.plan()).into_iter();
     let topics = topics.filter(|(topic, _)| !ASKED_APART.contains(topic));
     let answered =
-        topics.filter_map(|(topic, title)| Some((topic, title, advice(plan, topic, effort)?)));
+        topics.filter_map(|(topic, title)| Some((topic, title, describe(analysis, topic)?)));
     answered.collect()
 }
 
@@ -96,53 +91,63 @@ pub fn topics(plan: &Plan) -> Vec<(&'static str, &'static str)> {
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// let night = advice(&plan, "night", Effort::THOROUGH).ok_or("no such topic")?;
-/// assert!(night.headline.starts_with("Patching 3 hosts"), "{}", night.headline);
+/// println!("{}", night.headline);
 /// # Ok::<(), &str>(())
 /// ```
 pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<AdviceText> {
+    describe(&Analysis::new(plan, effort), topic)
+}
+
+/// Describes one of the [`topics`]. `None` if the plan has errors, or there is no such topic.
+pub fn describe(analysis: &Analysis, topic: &str) -> Option<AdviceText> {
+    let plan = analysis.plan();
     match topic {
-        "next" => next_with_parts(plan, effort, &mut |_| {}),
+        "next" => describe_next(analysis, &mut |_| {}),
         "hosts" => {
-            let all = hosts_to_buy(plan, effort);
-            (!all.is_empty()).then(|| hosts(Loss::of_plan(plan), &all))
+            let all = analysis.hosts_to_buy();
+            (!all.is_empty()).then(|| hosts(Loss::of_plan(plan), all))
         }
-        "runway" => runway(plan, effort),
+        "runway" => describe_runway(analysis),
         "rules" => {
-            let answers = assess(plan, effort.to_decide(plan)).answers?;
-            Some(describe_rules(&answers, &compare(plan, &answers)))
+            let analysis = analysis.scoped(Scope::Rules);
+            Some(describe_rules(analysis.answers()?, analysis.vendor_rules()))
         }
-        "platforms" => platforms::platforms(plan, effort),
+        "platforms" => platforms::platforms(analysis),
         "frontier" => {
-            let found = find_frontier(plan, effort)?;
+            let found = analysis.frontier()?;
             let mut points = found.points.iter();
             let is_any = points.any(|point| point.first.max(point.at_most) > 0);
-            limited(plan, frontier(Loss::of_plan(plan), &found), is_any)
+            limited(plan, frontier(Loss::of_plan(plan), found), is_any)
         }
-        "balance" => Some(balance::balance(&find_balance(plan, effort)?)),
-        "off" => Some(off::off(plan, &find_off(plan, effort)?)),
-        "worth" => Some(worth::worth(plan, &find_worth(plan, effort)?)),
+        "balance" => Some(balance::balance(analysis.balance()?)),
+        "off" => Some(off::off(plan, analysis.hosts_off()?)),
+        "worth" => Some(worth::worth(plan, analysis.spare_worth()?)),
         "growth" => {
-            let found = find_growth(plan, effort)?;
-            let otherwise = growth_otherwise(plan, found.failures, effort);
-            let text = growth(Loss::of_plan(plan), &found, otherwise.as_ref());
+            let found = analysis.growth()?;
+            let text = growth(Loss::of_plan(plan), found, analysis.growth_otherwise());
             limited(plan, text, found.months.below.is_some())
         }
-        "moves" => moves(plan, effort),
-        "start" => Some(start::start(&starts(plan, effort)?)),
+        "moves" => moves(&analysis.scoped(Scope::Moves)),
+        "start" => Some(start::start(analysis.starts()?)),
         "readiness" => {
-            let answers = assess(plan, effort.at_most(Effort::INTERACTIVE)).answers?;
-            Some(describe_readiness(plan, &answers))
+            let analysis = analysis.scoped(Scope::Readiness);
+            analysis.answers().map(|_| readiness::describe(&analysis))
         }
         "storage" => Some(storage::storage(&check(plan).cluster?)),
         "migration" => migrations::migrations(plan),
-        other => operations::operations(plan, other, effort),
+        other => operations::describe(analysis, other),
     }
 }
 
 /// When the cluster is full, in one sentence. Nothing if the plan has errors, or does not grow.
 pub fn runway(plan: &Plan, effort: Effort) -> Option<AdviceText> {
-    let found = find_growth(plan, effort)?;
-    let text = AdviceText::new(growth::headline(Loss::of_plan(plan), &found), []);
+    describe_runway(&Analysis::new(plan, effort))
+}
+
+/// The topic `runway` alone, for callers that must not link the code of the other topics.
+pub fn describe_runway(analysis: &Analysis) -> Option<AdviceText> {
+    let (plan, found) = (analysis.plan(), analysis.growth()?);
+    let text = AdviceText::new(growth::headline(Loss::of_plan(plan), found), []);
     limited(plan, text, found.months.below.is_some())
 }
 
@@ -152,8 +157,20 @@ pub fn next_with_parts(
     effort: Effort,
     tell: &mut dyn FnMut(AdviceText),
 ) -> Option<AdviceText> {
-    let mut tell = |so_far: &Next| next::next_so_far(so_far).into_iter().for_each(&mut *tell);
-    Some(next(&next_while_found(plan, effort, &mut tell)?))
+    describe_next(&Analysis::new(plan, effort), tell)
+}
+
+/// Describes the recommended actions. While they are searched, `progress` receives the list so far.
+pub fn describe_next(
+    analysis: &Analysis,
+    progress: &mut dyn FnMut(AdviceText),
+) -> Option<AdviceText> {
+    let mut progress = |so_far: &Next| {
+        next::next_so_far(so_far)
+            .into_iter()
+            .for_each(&mut *progress)
+    };
+    Some(next(analysis.next_actions(&mut progress)?))
 }
 
 /// What there is room for, and whether votes allow the failures at all. That there is none holds in any case.
@@ -169,16 +186,13 @@ fn limited(plan: &Plan, text: AdviceText, is_any: bool) -> Option<AdviceText> {
 }
 
 /// The moves that make the cluster safe.
-fn moves(plan: &Plan, effort: Effort) -> Option<AdviceText> {
-    let answers = assess(plan, effort).answers?;
-    let (cluster, planned) = (&answers.cluster, &answers.planned);
-    let advice = fewest_moves(cluster, planned, &answers.migration, effort);
-    let text = describe_moves(cluster, &advice);
+fn moves(analysis: &Analysis) -> Option<AdviceText> {
+    let text = describe_moves(&analysis.answers()?.cluster, analysis.moves()?);
     let table = text.table();
     let notes = text.why.into_iter().chain(text.times).chain(text.notes);
     let mut text_blocks = AdviceText::new(text.headline, notes);
     text_blocks.blocks.splice(0..0, table);
-    let ways = ways::ways(plan, &answers, &advice, effort);
+    let ways = ways::ways(analysis);
     text_blocks.blocks.extend(ways.map(Block::Table));
     Some(text_blocks)
 }

@@ -11,7 +11,8 @@ use super::super::headroom::{condition, size};
 use super::super::platform::{FactText, differing};
 use super::super::rules::says;
 use crate::advice::worth::{hypervisor_cores, windows_cores};
-use crate::assess::{Answers, Assessment, assess};
+use crate::analysis::Analysis;
+use crate::assess::{Answers, Assessment};
 use crate::base::Status;
 use crate::base::problem::Problem;
 use crate::base::words::{counted, list};
@@ -20,11 +21,10 @@ use crate::migration::{Outcome, VmTimes};
 use crate::model::platform::LicensedCores;
 use crate::model::{Plan, PlatformId};
 use crate::report::{VerdictText, headroom, migration, probe, verdict};
-use crate::rules::compare;
+use crate::settings::CostsInForce;
 use crate::settings::choices::Choice;
 use crate::settings::host::host_reserve;
 use crate::settings::service::{has_wrong_disk, replica};
-use crate::settings::{CostsInForce, Effort};
 use crate::units::{Memory, count, duration, shown};
 
 /// Problems with a cluster, a host or a VM that is larger than the platform supports.
@@ -53,12 +53,12 @@ struct There {
 }
 
 /// The plan on every platform, the present one first. Nothing if the plan has errors.
-pub(super) fn platforms(plan: &Plan, effort: Effort) -> Option<AdviceText> {
-    // What is said of the present platform stands elsewhere, too, where more was searched.
-    let here = There::of(plan, plan.platform, effort.at_most(Effort::QUICK))?;
+pub(super) fn platforms(analysis: &Analysis) -> Option<AdviceText> {
+    let plan = analysis.plan();
+    let here = There::of(&analysis.on_platform(plan.platform))?;
     let others = PlatformId::all().filter(|id| *id != plan.platform);
     let others: Vec<There> = others
-        .filter_map(|id| There::of(plan, id, effort.at_most(Effort::INTERACTIVE)))
+        .filter_map(|id| There::of(&analysis.on_platform(id)))
         .map(|there| there.within_limits(&here))
         .collect();
     let rows = [&here].into_iter().chain(&others);
@@ -135,23 +135,20 @@ fn headline(here: &There, others: &[There]) -> String {
 }
 
 impl There {
-    fn of(plan: &Plan, platform: PlatformId, effort: Effort) -> Option<There> {
-        let plan = Plan {
-            platform,
-            ..plan.clone()
-        };
+    fn of(analysis: &Analysis) -> Option<There> {
+        let plan = analysis.plan().clone();
         let Assessment {
             problems,
             policy,
             answers,
-        } = assess(&plan, effort);
+        } = analysis.assessment().clone();
         let answers = answers?;
         let text = verdict(&answers, &answers.levels);
         Some(There {
             status: text.status,
             headroom: headroom(&answers, probe(&plan, &policy)).number,
             migration: slowest(&answers.migration),
-            rules: own_rules(&plan, &answers),
+            rules: own_rules(analysis),
             text,
             plan,
             answers,
@@ -361,8 +358,8 @@ fn slowest(times: &[VmTimes]) -> String {
 }
 
 /// What the platform's own rules say; `None`: it has none here.
-fn own_rules(plan: &Plan, answers: &Answers) -> Option<String> {
-    let compared = compare(plan, answers);
+fn own_rules(analysis: &Analysis) -> Option<String> {
+    let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
     let own = compared.iter().filter(|one| one.rule.is_of(plan.platform));
     let said: Vec<String> = own
         .map(|one| format!("{} says {}", one.rule.name, says(one.answer.says)))

@@ -5,27 +5,22 @@ use std::collections::BTreeSet;
 use crate::advice::change::places;
 use crate::advice::moves::Advice;
 use crate::advice::next::{Moved, Step};
+use crate::analysis::Analysis;
 use crate::assess::{Answers, Basis};
 use crate::base::words::{list, vms};
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Planned, UnitIndex};
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
 use crate::model::Plan;
-use crate::placement::{self, Answer};
 use crate::report::Loss;
 use crate::report::blocks::{Cell, Row, Table};
 use crate::report::ground::why_nothing;
 use crate::report::placement::moves_to;
 use crate::report::words::{memory, vms_of};
-use crate::settings::Effort;
 use crate::units::count;
 
 /// The placement as it is, the one with the fewest moves, the planned one, and an even one where that keeps hosts
 /// empty, side by side; `None`: the plan does not say where VMs run, so nothing can stay as it is.
-pub(super) fn ways(
-    plan: &Plan,
-    answers: &Answers,
-    advice: &Advice,
-    effort: Effort,
-) -> Option<Table> {
+pub(super) fn ways(analysis: &Analysis) -> Option<Table> {
+    let (plan, answers) = (analysis.plan(), analysis.answers()?);
     if answers.basis == Basis::Planned {
         return None;
     }
@@ -46,20 +41,20 @@ pub(super) fn ways(
         answers.tolerated(),
         cost(cluster, &leaving.collect::<Vec<UnitIndex>>()),
     )];
-    if let Advice::Moves(found) = advice {
+    let choices = analysis.placement_choices()?;
+    if let (Some(Advice::Moves(found)), Some(choice)) = (analysis.moves(), &choices.fewest_moves) {
         // One that goes by way of a third host has two steps.
         let units: BTreeSet<UnitIndex> = found.steps.iter().map(|step| step.unit).collect();
         let units: Vec<UnitIndex> = units.into_iter().collect();
-        let placement = found.leads_to(cluster);
         let row = row(
             answers,
             "With the fewest moves",
-            answers.tolerated_by(&placement, effort),
+            choice.tolerated,
             cost(cluster, &units),
         );
-        rows.push(chosen(row, &placement));
+        rows.push(chosen(row, &choice.placement));
     }
-    let mut offer = |planned: &Planned| {
+    for planned in &choices.planned {
         let moves = moves_to(cluster, &planned.placement);
         let moved = moves
             .iter()
@@ -70,7 +65,7 @@ pub(super) fn ways(
                 [] => "Spread evenly".to_owned(),
                 spares => format!("With {} kept empty", hosts(cluster, spares)),
             },
-            answers.tolerated_by(&planned.placement, effort),
+            planned.tolerated,
             (moves.len() as u64, moved.sum()),
         );
         rows.push(if moves.is_empty() {
@@ -78,15 +73,6 @@ pub(super) fn ways(
         } else {
             chosen(row, &planned.placement)
         });
-    };
-    if let Answer::Placed(planned) = &answers.planned {
-        offer(planned);
-        let keeps_spares = !planned.spares.is_empty();
-        // While nothing has to fail, no host is kept empty.
-        let even = keeps_spares.then(|| placement::plan(cluster, 0, effort));
-        if let Some(Answer::Placed(even)) = even {
-            offer(&even);
-        }
     }
     Some(Table::new(
         "Placements to choose from",

@@ -10,10 +10,9 @@ use crate::base::Status;
 use crate::base::words::capitalised;
 use crate::chart::bars::Span;
 use crate::chart::drawing::Tone;
-use crate::cluster::{Cluster, Placement};
-use crate::migration::schedule::{PatchNight, Schedule, survives_one_more};
-use crate::model::{FailureUnit, Plan};
-use crate::settings::{Effort, PolicyInForce};
+use crate::cluster::Cluster;
+use crate::migration::schedule::{PatchNight, Schedule};
+use crate::model::FailureUnit;
 
 /// What may fail beside the hosts that are out.
 pub(super) struct Meanwhile {
@@ -29,11 +28,9 @@ pub(super) struct Meanwhile {
 /// tolerated; or a whole site, where hosts are and all of them name one; or a fault domain, where no host
 /// names a site.
 pub(super) fn meanwhile(
-    plan: &Plan,
     cluster: &Cluster,
-    placement: &Placement,
     night: &PatchNight,
-    effort: Effort,
+    other_failure: Option<&(FailureUnit, Vec<bool>)>,
 ) -> (Vec<Meanwhile>, Option<String>) {
     let waves = night.waves.iter().map(|wave| may_fail(cluster, wave));
     let mut all = vec![Meanwhile {
@@ -41,7 +38,7 @@ pub(super) fn meanwhile(
         name: "May fail".to_owned(),
         waves: waves.collect(),
     }];
-    let Some((unit, holds)) = other_may_fail(plan, placement, night, effort) else {
+    let Some((unit, holds)) = other_failure else {
         return (all, None);
     };
     let (other, name) = match unit {
@@ -54,7 +51,7 @@ pub(super) fn meanwhile(
     } else {
         format!("It is not proved that {other} may fail meanwhile.")
     };
-    let waves = holds.into_iter().map(|holds| {
+    let waves = holds.iter().copied().map(|holds| {
         if holds {
             Cell::toned("may fail", Status::Ok)
         } else {
@@ -67,31 +64,6 @@ pub(super) fn meanwhile(
         waves: waves.collect(),
     });
     (all, Some(sentence))
-}
-
-/// What else is asked about beside that which is to be tolerated, and whether one of it is proved to may fail while
-/// each wave is out; `None`: nothing larger than a host is named.
-pub fn other_may_fail(
-    plan: &Plan,
-    placement: &Placement,
-    night: &PatchNight,
-    effort: Effort,
-) -> Option<(FailureUnit, Vec<bool>)> {
-    let unit = other_unit(plan)?;
-    let cluster = Cluster::failing_by(plan, unit);
-    Some((unit, survives_one_more(&cluster, placement, night, effort)))
-}
-
-fn other_unit(plan: &Plan) -> Option<FailureUnit> {
-    if PolicyInForce::of(plan).failure_unit.value != FailureUnit::Host {
-        return Some(FailureUnit::Host);
-    }
-    let all_name = |unit: FailureUnit| {
-        let mut groups = plan.hosts.iter().filter(|group| group.count > 0);
-        groups.all(|group| group.fails_with(unit).is_some())
-    };
-    let units = [FailureUnit::Site, FailureUnit::FaultDomain];
-    units.into_iter().find(|unit| all_name(*unit))
 }
 
 impl Meanwhile {

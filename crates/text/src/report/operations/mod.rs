@@ -11,17 +11,16 @@ mod steps;
 mod year;
 
 use super::blocks::{Block, Details, Table};
-use crate::assess::assess;
+use crate::analysis::{Analysis, Scope};
 use crate::base::explain::Explanation;
 use crate::model::Plan;
-use crate::outage::timelines;
 use crate::report::blocks::AdviceText;
 use crate::settings::Effort;
 
-pub use meanwhile::other_may_fail;
-pub use night::{COLUMNS, night, rows, stops};
-pub use outage::outage;
-pub use year::year;
+pub use crate::analysis::other_may_fail;
+pub use night::{COLUMNS, describe_night, night, rows, stops};
+pub use outage::{describe_outage, outage};
+pub use year::{describe_year, year};
 
 /// The topics: a key, and the title.
 pub const TOPICS: [(&str, &str); 3] = [
@@ -32,19 +31,15 @@ pub const TOPICS: [(&str, &str); 3] = [
 
 /// The answer about a topic; nothing if it is none of these, or the plan has errors.
 pub fn operations(plan: &Plan, topic: &str, effort: Effort) -> Option<AdviceText> {
-    if !TOPICS.iter().any(|(key, _)| *key == topic) {
-        return None;
-    }
-    // What is placed where is quickly said; a year needs to know how many failures are survived.
-    let quick = Effort {
-        sets: effort.sets.min(5_000),
-        ..Effort::INTERACTIVE
-    };
-    let answers = assess(plan, quick).answers?;
+    describe(&Analysis::new(plan, effort), topic)
+}
+
+pub(super) fn describe(analysis: &Analysis, topic: &str) -> Option<AdviceText> {
     match topic {
-        "night" => Some(night(plan, &answers, effort)),
-        "outage" => Some(outage(plan, &answers, &timelines(plan, &answers, quick))),
-        _ => Some(year(plan, &answers, &timelines(plan, &answers, quick))),
+        "night" => describe_night(&analysis.scoped(Scope::Maintenance)),
+        "outage" => describe_outage(&analysis.scoped(Scope::Outages)),
+        "year" => describe_year(&analysis.scoped(Scope::Outages)),
+        _ => None,
     }
 }
 

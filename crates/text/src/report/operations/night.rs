@@ -10,6 +10,7 @@ use super::meanwhile::{Meanwhile, meanwhile};
 use super::safety::{safety, short};
 use super::steps::{MOST_DRAWN, clock, how, is_down, span};
 use super::{derivation, ranges, slowest};
+use crate::analysis::{Analysis, Maintenance};
 use crate::assess::Answers;
 use crate::base::words::{are, counted, list, vms};
 use crate::chart::Drawing;
@@ -18,8 +19,7 @@ use crate::chart::drawing::{self, Tone};
 use crate::cluster::{Cluster, VmIndex};
 use crate::migration::schedule::bands::{self, Bands};
 use crate::migration::schedule::{
-    Doubt, Lane, PatchNight, Schedule, Stuck, Wave, WhyDown, drain_each, explain, patch_night,
-    stuck_without_return,
+    Doubt, Lane, PatchNight, Schedule, Stuck, Wave, WhyDown, explain,
 };
 use crate::model::Plan;
 use crate::report::words::{unit_name, vm_name};
@@ -38,33 +38,42 @@ pub const COLUMNS: [&str; 9] = [
 
 /// Emptying each host, and patching all hosts.
 pub fn night(plan: &Plan, answers: &Answers, effort: Effort) -> AdviceText {
-    let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let night = patch_night(plan, cluster, placement, effort);
-    let of_night = bands::night(plan, cluster, placement, &night);
-    let matters_most = bands::matters_most(plan, cluster, placement, &night);
-    let drains = drain_each(plan, cluster, placement, night.schedule.at_once, effort);
-    let of_drains = bands::drains(plan, cluster, placement, &drains);
-    let (others, whole_domain) = meanwhile(plan, cluster, placement, &night, effort);
-    let mut blocks = vec![Block::Picture(picture(cluster, &night, &others))];
-    let each = bands::emptying(&night, &of_night, (&drains, &of_drains));
-    blocks.push(Block::Table(hosts(cluster, &night, &each, &others)));
-    blocks.push(Block::Table(concurrency(&night)));
-    blocks.push(Block::Table(emptying(cluster, &drains, &of_drains)));
-    blocks.extend(slowest::picture(cluster, &drains, &of_drains).map(Block::Picture));
-    let longest = longest(cluster, &night, &of_night);
+    describe_night(&Analysis::from_answers(plan, answers, effort)).unwrap_or_default()
+}
+
+/// Describes the drain of each host and the schedule that patches all hosts.
+pub fn describe_night(analysis: &Analysis) -> Option<AdviceText> {
+    let (plan, cluster) = (analysis.plan(), &analysis.answers()?.cluster);
+    let night = analysis.patch_night()?;
+    let Maintenance {
+        ranges: of_night,
+        main_uncertainty,
+        drains,
+        drain_ranges: of_drains,
+        other_failure,
+        ..
+    } = analysis.maintenance()?;
+    let (others, whole_domain) = meanwhile(cluster, night, other_failure.as_ref());
+    let mut blocks = vec![Block::Picture(picture(cluster, night, &others))];
+    let each = bands::emptying(night, of_night, (drains, of_drains));
+    blocks.push(Block::Table(hosts(cluster, night, &each, &others)));
+    blocks.push(Block::Table(concurrency(night)));
+    blocks.push(Block::Table(emptying(cluster, drains, of_drains)));
+    blocks.extend(slowest::picture(cluster, drains, of_drains).map(Block::Picture));
+    let longest = longest(cluster, night, of_night);
     if !longest.rows.is_empty() {
         blocks.push(Block::Table(longest));
     }
     blocks.push(Block::Details(derivation(
         "How the night is calculated",
-        &explain(plan, &night),
+        &explain(plan, night),
     )));
     blocks.push(ranges::of_night(plan));
-    blocks.extend(other_ways(cluster, &of_night).map(Block::Note));
+    blocks.extend(other_ways(cluster, of_night).map(Block::Note));
     blocks.extend(unlike_processors(plan).map(Block::Note));
-    blocks.extend(notes(cluster, &night).into_iter().map(Block::Note));
-    let stuck = stuck_without_return(cluster, placement, &night, effort);
-    blocks.extend(stuck.map(|stuck| Block::Note(without_return(cluster, &stuck))));
+    blocks.extend(notes(cluster, night).into_iter().map(Block::Note));
+    let stuck = analysis.stuck_without_return();
+    blocks.extend(stuck.map(|stuck| Block::Note(without_return(cluster, stuck))));
     blocks.extend(whole_domain.map(Block::Note));
     if !night.schedule.steps.is_empty() {
         blocks.push(Block::details(
@@ -72,10 +81,10 @@ pub fn night(plan: &Plan, answers: &Answers, effort: Effort) -> AdviceText {
             moves(cluster, &night.schedule),
         ));
     }
-    AdviceText {
-        headline: headline(cluster, &night, &of_night, matters_most),
+    Some(AdviceText {
+        headline: headline(cluster, night, of_night, *main_uncertainty),
         blocks,
-    }
+    })
 }
 
 fn headline(

@@ -8,6 +8,7 @@ use super::super::levels::{before_any_failure, broken_already};
 use super::super::migration::{time_cell, with_range};
 use super::super::storage::lack;
 use super::{derivation, ranges};
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::base::Status;
 use crate::base::words::{capitalised, counted, list, verb, vms};
@@ -18,7 +19,7 @@ use crate::cluster::{Cluster, VmIndex};
 use crate::migration::{Detection, GuestFailover};
 use crate::model::{FailureUnit, Plan};
 use crate::outage::storm::NeverStarts;
-use crate::outage::{Class, Timeline, explain, of_sites, worst};
+use crate::outage::{Class, Timeline, explain, worst};
 use crate::report::failure::shed;
 use crate::report::loss::Loss;
 use crate::report::words::vm_name;
@@ -30,10 +31,17 @@ use crate::units::{count, duration};
 
 /// The loss of the worst host, and of each.
 pub fn outage(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> AdviceText {
+    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(losses);
+    describe_outage(&analysis).unwrap_or_default()
+}
+
+/// Describes the outage after a host failure, until every VM responds again.
+pub fn describe_outage(analysis: &Analysis) -> Option<AdviceText> {
+    let (plan, answers, losses) = (analysis.plan(), analysis.answers()?, analysis.timelines());
     let cluster = &answers.cluster;
     let detection = Detection::of(plan);
     let Some(worst) = worst(losses) else {
-        return AdviceText::new("No host is in service.".to_owned(), []);
+        return Some(AdviceText::new("No host is in service.".to_owned(), []));
     };
     let mut blocks = Vec::new();
     if !worst.restarted().is_empty() {
@@ -46,7 +54,7 @@ pub fn outage(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> AdviceText
     let domain = Loss::of(cluster).noun(1);
     blocks.extend(each(cluster, domain, of_domains).map(Block::Table));
     blocks.extend(each(cluster, "host", of_hosts).map(Block::Table));
-    blocks.extend(of_worst_site(plan, answers));
+    blocks.extend(of_worst_site(analysis, answers));
     blocks.push(Block::Details(derivation(
         "How long until restarts are ordered",
         &detection.explain(),
@@ -62,27 +70,28 @@ pub fn outage(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> AdviceText
     let isolated = isolated.then(|| of_isolated_host(&detection));
     let notes = isolated.into_iter().chain(notes(plan, cluster, worst));
     blocks.extend(notes.map(Block::Note));
-    AdviceText {
+    Some(AdviceText {
         headline: headline(cluster, worst),
         blocks,
-    }
+    })
 }
 
 /// What the loss of the worst site costs, where it is not asked about anyway.
-fn of_worst_site(plan: &Plan, answers: &Answers) -> Vec<Block> {
+fn of_worst_site(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+    let plan = analysis.plan();
     let is_asked = answers.cluster.failure_unit == FailureUnit::Site;
-    let by_site = of_sites(plan, answers, Effort::QUICK).filter(|_| !is_asked);
+    let by_site = analysis.site_timelines().filter(|_| !is_asked);
     let Some((answers, losses)) = by_site else {
         return Vec::new();
     };
-    let Some(worst) = worst(&losses) else {
+    let Some(worst) = worst(losses) else {
         return Vec::new();
     };
     let disks =
         "The plan does not say what holds the disks: VMs restart only if these survive the site.";
     let notes = [
         Some(headline(&answers.cluster, worst)),
-        condition(&answers, &losses),
+        condition(answers, losses),
         answers.ground.data.is_none().then(|| disks.to_owned()),
     ];
     let table = (!worst.restarted().is_empty())

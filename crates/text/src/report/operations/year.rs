@@ -7,6 +7,7 @@ use super::super::ground::only_if_elsewhere;
 use super::super::migration::{likely, time_cell, with_range};
 use super::outage::disputed_wait;
 use super::{derivation, ranges};
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::base::words::counted;
 use crate::chart::Drawing;
@@ -15,8 +16,9 @@ use crate::chart::drawing::{self, Tone};
 use crate::model::Plan;
 use crate::outage::Timeline;
 use crate::outage::availability::{
-    self, Method, MethodYear, NoYear, YEAR, Year, availability, chance, nines,
+    Method, MethodYear, NoYear, YEAR, Year, availability, chance, nines,
 };
+use crate::settings::Effort;
 use crate::settings::ranges::Range;
 use crate::survival::Footing;
 use crate::units::{duration, fixed, seconds};
@@ -24,11 +26,18 @@ use crate::units::{duration, fixed, seconds};
 /// Planned and unplanned downtime of a year by method, and the chance of more failures than
 /// are tolerated.
 pub fn year(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> AdviceText {
-    let year = availability::year(plan, answers, losses);
+    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(losses);
+    describe_year(&analysis).unwrap_or_default()
+}
+
+/// Describes the downtime of a year.
+pub fn describe_year(analysis: &Analysis) -> Option<AdviceText> {
+    let (plan, answers, losses) = (analysis.plan(), analysis.answers()?, analysis.timelines());
+    let year = analysis.year()?;
     let mut blocks = Vec::new();
-    blocks.extend(picture(&year).map(Block::Picture));
-    blocks.push(Block::Table(methods(&year)));
-    blocks.push(Block::Table(beyond(&year)));
+    blocks.extend(picture(year).map(Block::Picture));
+    blocks.push(Block::Table(methods(year)));
+    blocks.push(Block::Table(beyond(year)));
     blocks.push(Block::Details(derivation(
         "How the chance is calculated",
         &year.formula,
@@ -47,11 +56,11 @@ pub fn year(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> AdviceText {
     let standing = ground.after(failures);
     let condition = (standing.footing() == Footing::IfElsewhere)
         .then(|| only_if_elsewhere(ground, standing, failures));
-    let sentences = [headline(&year)].into_iter().chain(condition);
-    AdviceText {
+    let sentences = [headline(year)].into_iter().chain(condition);
+    Some(AdviceText {
         headline: sentences.collect::<Vec<_>>().join(" "),
         blocks,
-    }
+    })
 }
 
 fn name(method: Method) -> &'static str {

@@ -1,98 +1,140 @@
-//! How does an assessment read as text? The sentences are those of the page.
+//! Renders an analysis as plain text, for terminals and logs.
 
-use headroom::advice::moves::fewest_moves;
-use headroom::assess::{Answers, Assessment};
-use headroom::cluster::FailureUnit;
-use headroom::format::report::Options;
-use headroom::migration::band::{Away, Bands};
-use headroom::migration::{Obstacle, VmTimes};
-use headroom::model::{Plan, VmGroup};
-use headroom::outage::timelines;
-use headroom::placement::Answer;
-use headroom::report::blocks::{AdviceText, Block, Table};
-use headroom::report::migration::with_range;
-use headroom::report::words::named;
-use headroom::report::{
+use crate::advice::moves::Advice;
+use crate::analysis::Analysis;
+use crate::assess::Answers;
+use crate::base::problem::{Problem, Severity};
+use crate::cluster::FailureUnit;
+use crate::format::report::Options;
+use crate::migration::band::{Away, Bands};
+use crate::migration::{Obstacle, VmTimes};
+use crate::model::{Plan, VmGroup};
+use crate::placement::Answer;
+use crate::report::blocks::{AdviceText, Block, Table};
+use crate::report::migration::with_range;
+use crate::report::words::named;
+use crate::report::{
     self, FEW_ROWS, advice, failure, levels, migration, operations, placement, restart_proof,
     summary,
 };
-use headroom::rules::compare;
-use headroom::settings::Effort;
-use headroom::units::count;
+use crate::settings::Effort;
+use crate::units::count;
 
 /// Most lines of a section that is not asked for by an option: all of them fit a screen.
-const MOST_LINES: usize = 9;
+const MAX_LINES: usize = 9;
 
-/// The answers, a section for each question; without `details` those that everybody gets are short.
-pub fn of(
-    plan: &Plan,
-    assessment: &Assessment,
-    answers: &Answers,
-    options: &Options,
-    details: bool,
-) -> String {
-    let effort = options.effort.steps(plan);
-    let mut lines = vec![printable(&report::title(plan))];
-    let mut section = |title: &str, mut content: Vec<String>| {
-        let is_usual = ["Failover capacity", "Placement", "Headroom", "Migration"].contains(&title);
-        // A line for each VM is for those who want to know everything.
-        let most = if title == "Migration" { 1 } else { MOST_LINES };
-        if is_usual && !details && content.len() > most + 1 {
-            let more = count((content.len() - most) as u64);
-            content.truncate(most);
-            content.push(format!("… {more} more lines: --details"));
-        }
-        lines.push(format!("\n{title}"));
-        lines.extend(
-            content
-                .iter()
-                .map(|content| format!("  {}", printable(content))),
-        );
+/// The text of an analysis, a section for each question.
+///
+/// `options` selects further sections. Without `details`, the standard sections are shortened. A
+/// plan without answers gives the hosts that its VMs need, or an empty text.
+pub fn from_analysis(analysis: &Analysis, options: &Options, details: bool) -> String {
+    let Some(answers) = analysis.answers() else {
+        return hosts_needed(analysis);
     };
-    section("Failover capacity", failover_capacity(answers, details));
+    let (plan, effort) = (analysis.plan(), analysis.effort());
+    let mut text = printable(&report::title(plan)) + "\n";
+    let mut add = |title: &str, lines: Vec<String>| text += &section(title, &lines);
+    let at_most = |limit: usize, lines| {
+        if details {
+            lines
+        } else {
+            shortened(lines, limit)
+        }
+    };
+
+    add(
+        "Failover capacity",
+        at_most(MAX_LINES, failover_capacity(answers, details)),
+    );
     if options.restart_plans {
         let losses = answers.cluster.losses();
         let restarts = losses.flat_map(|lost| restarts(answers, &lost, effort));
-        section("Restarts", restarts.collect());
+        add("Restarts", restarts.collect());
     }
-    section("Placement", planned(answers, details));
-    if options.moves {
-        section("Moves", moves(answers, effort));
+    add("Placement", at_most(MAX_LINES, planned(answers, details)));
+    if options.moves
+        && let Some(advice) = analysis.moves()
+    {
+        add("Moves", moves(answers, advice));
     }
-    let headroom = report::headroom(answers, report::probe(plan, &assessment.policy));
+    let headroom = report::headroom(answers, report::probe(plan, &analysis.assessment().policy));
     let mut content = vec![headroom.sentence];
     content.extend(headroom.limit);
     content.extend(detailed(details, summary::proof_of_limit(answers)));
     content.extend(report::hosts::kept(plan));
-    section("Headroom", content);
-    let most = if details { usize::MAX } else { MOST_LINES };
-    section("Migration", times(plan, answers, most));
+    add("Headroom", at_most(MAX_LINES, content));
+    let groups = if details { usize::MAX } else { MAX_LINES };
+    add("Migration", at_most(1, times(plan, answers, groups)));
     if options.advice {
-        for (_, title, text) in advice::all(plan, effort) {
-            section(title, advised(text));
+        for (_, title, text) in advice::describe_all(analysis) {
+            add(title, advised(text));
         }
     }
     if options.rules {
-        let text = report::rules::rules(answers, &compare(plan, answers));
-        section("What the vendors' rules say", advised(text));
+        let text = report::rules::rules(answers, analysis.vendor_rules());
+        add("What the vendors' rules say", advised(text));
     }
-    if options.schedule {
-        let text = operations::night(plan, answers, effort);
-        section("Drain a host and patch night", advised(text));
+    if options.schedule
+        && let Some(text) = operations::describe_night(analysis)
+    {
+        add("Drain a host and patch night", advised(text));
     }
-    if options.outage || options.year {
-        let losses = timelines(plan, answers, effort);
-        if options.outage {
-            section(
-                "When a host dies",
-                advised(operations::outage(plan, answers, &losses)),
-            );
-        }
-        if options.year {
-            section("A year", advised(operations::year(plan, answers, &losses)));
-        }
+    if options.outage
+        && let Some(text) = operations::describe_outage(analysis)
+    {
+        add("When a host dies", advised(text));
     }
-    lines.join("\n") + "\n"
+    if options.year
+        && let Some(text) = operations::describe_year(analysis)
+    {
+        add("A year", advised(text));
+    }
+    text
+}
+
+/// The section that compares the plan on every platform. `details` adds what differs on each.
+pub fn platforms(analysis: &Analysis, details: bool) -> String {
+    let text = advice::describe(analysis, "platforms").map(|mut text| {
+        let tables = text.blocks.iter_mut().filter_map(|block| match block {
+            Block::Table(table) if !details => Some(table),
+            _ => None,
+        });
+        let rows = tables.flat_map(|table| &mut table.rows);
+        rows.for_each(|row| row.details = None);
+        advised(text)
+    });
+    section("What another platform changes", &text.unwrap_or_default())
+}
+
+/// A problem as one line, with its severity, code, cause and fix.
+pub fn problem(problem: &Problem) -> String {
+    let severity = match problem.severity {
+        Severity::Error => "error",
+        Severity::Warning => "warning",
+    };
+    format!("{severity} {}\n", printable(&problem.to_string()))
+}
+
+fn hosts_needed(analysis: &Analysis) -> String {
+    match advice::needed(analysis.plan(), Effort::INTERACTIVE) {
+        Some(text) => format!("No host yet: {}\n", advised(text).join("\n")),
+        None => String::new(),
+    }
+}
+
+fn section(title: &str, lines: &[String]) -> String {
+    let lines = lines.iter().map(|line| format!("  {}\n", printable(line)));
+    format!("\n{title}\n{}", lines.collect::<String>())
+}
+
+/// The first `limit` lines, and a line that counts the rest.
+fn shortened(mut lines: Vec<String>, limit: usize) -> Vec<String> {
+    if lines.len() > limit + 1 {
+        let more = count((lines.len() - limit) as u64);
+        lines.truncate(limit);
+        lines.push(format!("… {more} more lines: --details"));
+    }
+    lines
 }
 
 /// A line as it may stand on a terminal: a name that holds line ends, control characters or marks
@@ -220,10 +262,8 @@ fn planned(answers: &Answers, details: bool) -> Vec<String> {
     lines
 }
 
-fn moves(answers: &Answers, effort: Effort) -> Vec<String> {
-    let (cluster, planned, times) = (&answers.cluster, &answers.planned, &answers.migration);
-    let advice = fewest_moves(cluster, planned, times, effort);
-    let text = report::moves::moves(cluster, &advice);
+fn moves(answers: &Answers, advice: &Advice) -> Vec<String> {
+    let text = report::moves::moves(&answers.cluster, advice);
     let mut lines = vec![text.headline];
     lines.extend(text.why.into_iter().chain(text.times).chain(text.notes));
     lines.extend(text.rows.into_iter().map(|row| {

@@ -1,0 +1,110 @@
+//! Results derived from the maintenance schedule: time ranges, drains and failures during a wave.
+
+use std::cmp::Reverse;
+
+use super::Analysis;
+use crate::assess::Answers;
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
+use crate::migration::schedule::bands::{self, Bands};
+use crate::migration::schedule::{
+    HostSchedule, PatchNight, drain_each, drain_host, survives_one_more,
+};
+use crate::model::{FailureUnit, Plan};
+use crate::settings::ranges::Unsure;
+use crate::settings::{Effort, PolicyInForce};
+
+/// The time ranges of a maintenance schedule, and the drain of each host.
+#[non_exhaustive]
+pub struct Maintenance {
+    /// The time ranges of the schedule.
+    pub ranges: Bands,
+    /// The uncertain input with the largest effect on the total time.
+    pub main_uncertainty: Option<Unsure>,
+    /// The drain of each host alone.
+    pub drains: Vec<HostSchedule>,
+    /// The time ranges of those drains.
+    pub drain_ranges: Vec<Bands>,
+    /// The result of [`other_may_fail`].
+    pub other_failure: Option<(FailureUnit, Vec<bool>)>,
+}
+
+impl Maintenance {
+    pub(super) fn new(
+        plan: &Plan,
+        answers: &Answers,
+        night: &PatchNight,
+        effort: Effort,
+    ) -> Maintenance {
+        let (cluster, placement) = (&answers.cluster, &answers.placement);
+        let drains = drain_each(plan, cluster, placement, night.schedule.at_once, effort);
+        Maintenance {
+            ranges: bands::night(plan, cluster, placement, night),
+            main_uncertainty: bands::matters_most(plan, cluster, placement, night),
+            drain_ranges: bands::drains(plan, cluster, placement, &drains),
+            drains,
+            other_failure: other_may_fail(plan, placement, night, effort),
+        }
+    }
+}
+
+/// The drain of the host whose VMs have the most memory.
+#[non_exhaustive]
+pub struct FullestDrain {
+    /// The host.
+    pub host: HostIndex,
+    /// Its drain, with as many concurrent migrations as the maintenance schedule uses.
+    pub drain: HostSchedule,
+    /// The time ranges of the drain.
+    pub ranges: Option<Bands>,
+}
+
+impl FullestDrain {
+    pub(super) fn new(analysis: &Analysis) -> Option<FullestDrain> {
+        let (plan, answers) = (analysis.plan(), analysis.answers()?);
+        let (cluster, placement) = (&answers.cluster, &answers.placement);
+        let mut memory = vec![0i64; cluster.hosts.len()];
+        for unit in cluster.unit_indices() {
+            if let Some(host) = placement.host_of(unit) {
+                memory[host] += cluster.kind_of(unit).running.demand[Dimension::Memory];
+            }
+        }
+        let host = cluster
+            .hosts_in_service()
+            .max_by_key(|host| (memory[*host], Reverse(*host)))
+            .filter(|host| memory[*host] > 0)?;
+        let emptied = (host, analysis.patch_night()?.schedule.at_once);
+        let drain = drain_host(plan, cluster, placement, emptied, analysis.effort());
+        let ranges = bands::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
+        Some(FullestDrain {
+            host,
+            drain,
+            ranges,
+        })
+    }
+}
+
+/// Checks a second kind of failure during each wave: a host if the plan tolerates larger units, and
+/// otherwise a site or fault domain. Returns that unit and whether each wave is proved to survive it,
+/// or `None` if the plan names nothing larger than a host.
+pub fn other_may_fail(
+    plan: &Plan,
+    placement: &Placement,
+    night: &PatchNight,
+    effort: Effort,
+) -> Option<(FailureUnit, Vec<bool>)> {
+    let unit = other_unit(plan)?;
+    let cluster = Cluster::failing_by(plan, unit);
+    Some((unit, survives_one_more(&cluster, placement, night, effort)))
+}
+
+fn other_unit(plan: &Plan) -> Option<FailureUnit> {
+    if PolicyInForce::of(plan).failure_unit.value != FailureUnit::Host {
+        return Some(FailureUnit::Host);
+    }
+    let all_name = |unit: FailureUnit| {
+        let mut groups = plan.hosts.iter().filter(|group| group.count > 0);
+        groups.all(|group| group.fails_with(unit).is_some())
+    };
+    let units = [FailureUnit::Site, FailureUnit::FaultDomain];
+    units.into_iter().find(|unit| all_name(*unit))
+}
