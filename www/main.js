@@ -1,5 +1,5 @@
 // Starts the app with the module that `load.js` has compiled, once for the page and for its workers.
-import { answer, initSync, startPage } from './headroom.js';
+import init, { answer, startPage } from './headroom.js';
 import { joinTo } from './parts.js';
 
 async function compile(address) {
@@ -13,7 +13,8 @@ async function compile(address) {
 
 try {
   const module = (await globalThis.compiled) ?? (await compile(new URL('./headroom_bg.wasm', import.meta.url)));
-  joinTo(initSync({ module }));
+  // Chromium refuses to instantiate more than 8 MB synchronously on this thread, and a development build is larger.
+  joinTo(await init({ module_or_path: module }));
   // What somebody does meanwhile does not wait for both steps.
   await new Promise((go) => setTimeout(go));
   startPage(module, new URL('./worker.js', import.meta.url).href, new URL('./inventory.js', import.meta.url).href, answer);

@@ -30,6 +30,15 @@ pub fn build() -> Outcome<Files> {
 
     let mut sources = page::static_files(&crate::root().join("www"))?;
     sources.extend(SCRIPTS.map(|(name, text)| (name.to_owned(), text.into())));
+    if let Some(document) = sources.get_mut("index.html") {
+        // The document must not wait for the prerendered view.
+        let text = String::from_utf8_lossy(document);
+        let lines = text.split_inclusive('\n');
+        let kept: String = lines
+            .filter(|line| !line.contains("rel=\"expect\""))
+            .collect();
+        *document = kept.into_bytes();
+    }
     let modules = std::thread::scope(|scope| {
         let threads = page::MODULES.map(|module| scope.spawn(move || bound(module)));
         threads.map(|thread| thread.join())

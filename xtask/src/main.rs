@@ -53,7 +53,7 @@ enum Command {
     Test(test::Options),
     /// Run the benchmarks, or those that are named
     Bench(bench::Options),
-    /// Write to docs/views/ how every view of the page in dist/ looks
+    /// Write the screenshots in docs/views/ from the site in dist/
     Screenshots,
     /// Migrate real virtual machines with QEMU and compare with the model
     ValidateMigration(validate_migration::Options),

@@ -10,7 +10,7 @@ use crate::ahead::Ahead;
 use crate::bindings::WASM;
 use crate::failure::{Failure, Outcome};
 use crate::process::{self, cargo, program};
-use crate::{dist, js, npm, package, page, tools};
+use crate::{development, dist, js, npm, package, page, tools};
 
 /// The target on which the core's tests run as WebAssembly: it has files and a standard output.
 const WASI: &str = "wasm32-wasip1";
@@ -37,8 +37,9 @@ const LINTS: [Step; 4] = [
 ];
 const NATIVE: Step = ("Native tests", native_tests);
 const WASI_TESTS: Step = ("Tests of the core as WebAssembly", wasm_tests);
-const RELEASE: [Step; 5] = [
+const RELEASE: [Step; 6] = [
     ("Packages of the CLI", package::check),
+    ("Development build", || development::build().map(drop)),
     ("Optimized site", dist::run),
     ("JavaScript module and npm package", javascript),
     ("Tools of the browser tests", browser_packages),
@@ -152,6 +153,7 @@ fn node_tests(files: &[PathBuf]) -> Outcome<Command> {
     }
     node.args(files);
     node.env("CHROMIUM", tools::require_chromium()?);
+    node.envs(std::env::current_exe().ok().map(|xtask| ("XTASK", xtask)));
     node.env("FIREFOX", tools::require_firefox()?);
     Ok(node)
 }

@@ -349,7 +349,7 @@ fn of_the_middle(plan: &Plan) -> Option<[f64; 2]> {
 }
 
 /// The likely time is that of the likely inputs: no further from the 50th percentile of the draws than
-/// `docs/decisions.md` says.
+/// `docs/migration.md` says.
 #[test]
 fn the_likely_time_is_as_near_the_middle_of_the_draws_as_is_said() {
     for platform in PlatformId::all().filter(|id| id.facts().live_migration.value) {

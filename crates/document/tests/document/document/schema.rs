@@ -24,7 +24,7 @@ fn the_published_schemas_are_those_of_the_types() {
     for (version, published) in (1..).zip(SCHEMAS) {
         let text = serde_json::to_string_pretty(&document::schema(version)).unwrap() + "\n";
         #[cfg(not(target_family = "wasm"))]
-        if version > 1 && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
+        if version > 2 && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
             let root = test_support::ROOT;
             let file = format!("{root}/docs/schema/plan-v{version}.schema.json");
             std::fs::write(file, text).unwrap();
@@ -33,7 +33,7 @@ fn the_published_schemas_are_those_of_the_types() {
         assert!(
             text == published,
             "docs/schema/plan-v{version}.schema.json differs from the types; HEADROOM_BLESS=1 \
-             writes it anew, but for version 1, which is released"
+             rewrites it, except for the released versions 1 and 2"
         );
     }
 }
