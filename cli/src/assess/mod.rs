@@ -153,8 +153,7 @@ fn one(opened: Opened, arguments: &Arguments) -> Answer {
     let mut assessed = Assessed::of(opened, arguments);
     // Of several clusters one may be empty; a file without a VM is the wrong file.
     if arguments.require.is_some() && assessed.status == 0 && assessed.plan.vms.is_empty() {
-        assessed.errors.push(NO_VM.to_owned());
-        assessed.status = 1;
+        assessed.fail_requirement(NO_VM.to_owned());
     }
     if arguments.require.is_none() && assessed.tells_hosts_needed(arguments.format()) {
         assessed.status = 0;
@@ -180,6 +179,8 @@ struct Assessed {
     platforms: bool,
     /// The lines for standard error.
     errors: Vec<String>,
+    /// The line that explains why `--require` is not met.
+    unmet: Option<String>,
     /// The exit status if the file holds nothing else.
     status: u8,
 }
@@ -224,24 +225,34 @@ impl Assessed {
         assessment
             .problems
             .sort_by_key(|problem| Reverse(problem.severity));
-        let mut errors: Vec<String> = assessment.problems.iter().map(line).collect();
-        let mut status = if assessment.answers.is_some() { 0 } else { 2 };
-        if let (Some(required), Some(answers)) = (arguments.require, &assessment.answers) {
-            let unmet = requirement::unmet(&opened.plan, answers, required);
-            if let Some(why) = unmet.or(doubts) {
-                let why = text::printable(&why);
-                errors.push(format!("required: not met for k = {required}. {why}\n"));
-                status = 1;
-            }
-        }
-        Assessed {
+        let unmet =
+            arguments
+                .require
+                .zip(assessment.answers.as_ref())
+                .and_then(|(required, answers)| {
+                    let why = requirement::unmet(&opened.plan, answers, required).or(doubts)?;
+                    let why = text::printable(&why);
+                    Some(format!("required: not met for k = {required}. {why}\n"))
+                });
+        let mut assessed = Assessed {
+            errors: assessment.problems.iter().map(line).collect(),
+            unmet: None,
+            status: if assessment.answers.is_some() { 0 } else { 2 },
             plan,
             assessment,
             options,
             platforms: arguments.platforms,
-            errors,
-            status,
+        };
+        if let Some(line) = unmet {
+            assessed.fail_requirement(line);
         }
+        assessed
+    }
+
+    fn fail_requirement(&mut self, line: String) {
+        self.errors.push(line.clone());
+        self.unmet = Some(line);
+        self.status = 1;
     }
 
     /// Whether what is asked is how many hosts are needed, and is answered: what watches clusters asks about those
@@ -289,11 +300,10 @@ impl Assessed {
 
     /// What programs that watch clusters ask about.
     fn judged(&self, name: &str) -> Judged {
-        let mut errors = self.errors.iter();
         Judged {
             row: FleetCluster::of(name, &self.plan, &self.assessment),
             status: self.status,
-            unmet: errors.find(|line| line.starts_with("required: ")).cloned(),
+            unmet: self.unmet.clone(),
         }
     }
 }
