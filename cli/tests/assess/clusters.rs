@@ -28,8 +28,8 @@ fn each_cluster_is_answered_by_itself() {
         free.starts_with("# Cluster Free: 2 hosts, 1 VM\n"),
         "{free}"
     );
-    wording::check(&free, &["2"]);
-    wording::check(&full, &["1"]);
+    wording::check(free, &["2"]);
+    wording::check(full, &["1"]);
     assert!(
         !full.contains("e1") && !free.contains("f1"),
         "VMs stay in their cluster"

@@ -202,7 +202,7 @@ impl PatchNight {
             hosts: schedule
                 .lanes
                 .iter()
-                .zip(bands::emptying(&night, &bands, (drains, of_drains)))
+                .zip(bands::emptying(night, bands, (drains, of_drains)))
                 .map(|(lane, emptying)| of_lane(cluster, lane, emptying))
                 .collect(),
             steps: schedule

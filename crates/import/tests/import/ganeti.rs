@@ -162,7 +162,7 @@ fn missing_resources_are_a_warning_that_names_the_node() {
     assert_eq!(codes(&opened.problems), ["E3305"]);
     let cause = &opened.problems[0].cause;
     assert!(cause.contains("node2"), "{cause}");
-    wording::check(&cause, &["1 GiB", "93.1 GiB"]);
+    wording::check(cause, &["1 GiB", "93.1 GiB"]);
     assert_eq!(opened.plan.hosts[1].reserve, Some(Memory::from_gib(1)));
 }
 

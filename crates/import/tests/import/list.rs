@@ -275,8 +275,8 @@ fn a_row_that_cannot_be_read_is_left_out_with_its_line() {
             .all(|problem| problem.severity == Severity::Warning)
     );
     let cause = &opened.problems[0].cause;
-    wording::check(&cause, &["lots"]);
-    wording::record(&cause);
+    wording::check(cause, &["lots"]);
+    wording::record(cause);
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn hosts_that_vms_name_come_by_name_and_keep_the_verdict_open() {
         .find(|one| one.code.0 == 3423)
         .unwrap()
         .cause;
-    wording::check(&cause, &["2", "north1", "north2.example.org"]);
+    wording::check(cause, &["2", "north1", "north2.example.org"]);
     let assessment = assess(&opened.plan, Effort::INTERACTIVE);
     assert!(assessment.answers.is_none());
     for (place, code, name) in [
@@ -112,7 +112,7 @@ fn a_list_of_hosts_without_memory_gives_their_names_and_cores() {
         .find(|one| one.code.0 == 3423)
         .unwrap()
         .cause;
-    wording::check(&cause, &["2", "north1", "north2"]);
+    wording::check(cause, &["2", "north1", "north2"]);
 }
 
 #[test]

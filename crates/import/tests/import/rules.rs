@@ -151,7 +151,7 @@ fn rules_in_columns_of_one_s_own_are_read_or_named() {
         let found = list(title, ["b", ""]);
         let mut problems = found.problems.iter().filter(|one| one.code.0 == 3418);
         let cause = &problems.next().unwrap().cause;
-        wording::check(&cause, &["b"]);
+        wording::check(cause, &["b"]);
     }
     let none = list("Separate from", ["-", "no"]);
     assert!(!codes(&none).contains(&"E3418".to_owned()), "{none:#?}");
