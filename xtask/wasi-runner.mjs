@@ -1,3 +1,4 @@
+#!/usr/bin/env node
 // Runs the tests of a program compiled for wasm32-wasip1: `node wasi-runner.mjs <program.wasm> [arguments]`.
 // Each test runs in an instance of its own, so a panic, which ends a program there, ends one test; as many run at
 // once as there are processors. Tests see the environment, the folder they are started in, the repository, and the
