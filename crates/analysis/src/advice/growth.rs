@@ -4,7 +4,7 @@
 //! here they are copies of those that are there, spread evenly over the plan: the j-th is a
 //! copy of the VM at the fractional part of j times the golden ratio. So every month contains
 //! the one before it, the mixture stays that of the plan, and the month in which it ends is
-//! found by bisection.
+//! found by bisection. A month in which the failures cost quorum or storage counts as full.
 
 use super::change::{tolerating, with_hosts};
 use super::enclose::{Enclosed, Side, enclose};
@@ -14,6 +14,7 @@ use crate::model::bounds::MOST_VMS;
 use crate::model::{HostGroup, Plan, VmGroup};
 use crate::placement::Answer;
 use crate::settings::Effort;
+use crate::survival::{Footing, Ground};
 use crate::units::Percent;
 use crate::validate;
 
@@ -68,7 +69,9 @@ pub fn growth(plan: &Plan, effort: Effort) -> Option<Growth> {
     let months = enclose(0, most, None, |month, closely| {
         let effort = if closely { effort } else { quick(effort) };
         let tried = Tried::of(&grown(plan, per_month, month), failures, effort)?;
+        let footing = Ground::of(&tried.cluster).after(failures).footing();
         let side = match tried.answer {
+            _ if footing == Footing::Lost => Side::Above,
             Answer::Placed(_) if !tried.has_disk_space() => Side::Above,
             Answer::Placed(_) => Side::Below,
             Answer::Impossible(_) => Side::Above,

@@ -112,14 +112,14 @@ fn two_sizes_and_growth_are_said_with_their_proofs() {
          month 4 (5 VMs) they certainly do not."
     );
     assert_eq!(rows[0], "3 | 3 | All VMs fit: shown by a placement.");
-    // 1, 1, 2, 3, 5 and 7 VMs from month to month; there is room for six, four or two, and for six with one more
-    // host, of which one may fail.
+    // 1, 1, 2, 3, 5 and 7 VMs from month to month; there is room for six or four, and for six with one more
+    // host, of which one may fail. Three hosts lose quorum with two failures.
     assert_eq!(
         rows[2..],
         [
             "While no host fails | 4 months | 5",
             "While any 1 host may fail | 3 months | 4",
-            "While any 2 hosts may fail at once | 2 months | 3",
+            "While any 2 hosts may fail at once | not even now: quorum survives 1 | now",
             "With one more host of 16 GiB, while any 1 host may fail | 4 months | 5",
         ]
     );

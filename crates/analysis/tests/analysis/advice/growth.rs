@@ -1,12 +1,16 @@
 //! How long will it last?
 
 use headroom::advice::At;
-use headroom::advice::growth::{further_vms, grown, growth};
+use headroom::advice::growth::{further_vms, grown, growth, growth_otherwise};
+use headroom::model::{PlatformId, StorageKind, Witness};
+use headroom::report::advice::advice;
 use headroom::settings::Effort;
 use headroom::units::Percent;
 
 use crate::advice::{EFFORT, ends};
 use test_support::plain::plain;
+use test_support::sites::sites;
+use test_support::wording;
 
 #[test]
 fn growth_ends_when_the_hosts_that_remain_are_full() {
@@ -62,4 +66,35 @@ fn further_vms_are_copies_spread_over_the_plan() {
     let [first, second] = [&with.vms[2], &with.vms[3]];
     assert!(first.affinity.is_none() && first.current_hosts.is_empty());
     assert!(!second.host_bound && !second.restarts());
+}
+
+/// One host has the capacity for all VMs, but three hosts keep neither quorum nor two copies after two failures.
+#[test]
+fn no_month_is_promised_for_failures_that_cost_quorum_or_storage() {
+    let _wording = wording::snapshot!();
+    for (platform, storage) in [
+        (PlatformId::Proxmox, StorageKind::External),
+        (PlatformId::Vsphere8, StorageKind::VsanOriginal),
+    ] {
+        let mut plan = plain(&[256; 3], &[(8, 0), (8, 1)]);
+        plan.platform = platform;
+        plan.storage.kind = Some(storage);
+        plan.growth_per_month = Some(Percent::new(10));
+        assert!(growth(&plan, EFFORT).unwrap().months.below.is_some());
+        let others = growth_otherwise(&plan, 1, EFFORT).unwrap().failures;
+        assert!(others[0].months.below.is_some());
+        assert_eq!(ends(&others[1].months, 2), (None, Some(0)));
+        plan.policy.tolerate = Some(2);
+        wording::record_advice(&advice(&plan, "growth", EFFORT).unwrap());
+    }
+}
+
+#[test]
+fn a_forecast_that_depends_on_the_witness_location_says_so() {
+    let _wording = wording::snapshot!();
+    let mut plan = sites(PlatformId::HyperV2022, &[2, 2]);
+    plan.policy.witness = Some(Witness::FileShare);
+    plan.growth_per_month = Some(Percent::new(10));
+    assert!(growth(&plan, EFFORT).unwrap().months.below.is_some());
+    wording::record_advice(&advice(&plan, "growth", EFFORT).unwrap());
 }

@@ -2,6 +2,7 @@
 
 use super::super::Loss;
 use super::super::blocks::{AdviceText, Block, Table};
+use super::super::ground::{beside_room, third_place};
 use super::super::headroom::condition;
 use super::super::words;
 use super::hosts::why_too_few;
@@ -10,6 +11,8 @@ use crate::advice::{At, Growth};
 use crate::base::words::{capitalised, counted, vms};
 use crate::chart::Drawing;
 use crate::chart::runway::{Room, runway};
+use crate::placement::Answer;
+use crate::survival::{Footing, Ground};
 use crate::units::count;
 
 /// How long the hosts last, and how long on other conditions.
@@ -28,6 +31,8 @@ pub fn growth(loss: Loss, growth: &Growth, otherwise: Option<&Otherwise>) -> Adv
     for (at, fits) in fits.chain(months.above.iter().map(|at| (at, false))) {
         let answer = if fits {
             "All VMs fit: shown by a placement.".to_owned()
+        } else if let Some(why) = not_survived(at) {
+            format!("The cluster does not survive these failures: {why}.")
         } else {
             format!("Not all VMs fit. {}", why_too_few(Some(at)))
         };
@@ -67,10 +72,13 @@ fn conditions(loss: Loss, asked: &Growth, otherwise: &Otherwise) -> Table {
             Some(more) => counted(more.into(), "month", "months"),
             None => "not proved".to_owned(),
         };
-        let fit = if above.as_deref() == Some("now") {
-            "not even now".to_owned()
-        } else {
-            fit
+        let fit = match (&growth.months.below, &growth.months.above) {
+            (_, Some(end)) if end.number == 0 => match not_survived(end) {
+                Some(why) => format!("not even now: {why}"),
+                None => "not even now".to_owned(),
+            },
+            (Some(last), _) => format!("{fit}{}", proviso(last)),
+            (None, _) => fit,
         };
         vec![
             condition,
@@ -95,6 +103,25 @@ fn conditions(loss: Loss, asked: &Growth, otherwise: &Otherwise) -> Table {
         ["Condition", "All VMs fit for", "Full in month"],
         rows,
     )
+}
+
+/// What quorum or storage survives, if that rules out a month and no lack of capacity does.
+fn not_survived(at: &At) -> Option<String> {
+    let tried = &at.tried;
+    let (ground, failures) = (Ground::of(&tried.cluster), tried.cluster.failures);
+    let is_full = matches!(tried.answer, Answer::Impossible(_)) || !tried.has_room_for_disks();
+    let is_lost = ground.after(failures).footing() == Footing::Lost;
+    beside_room(&ground, failures).filter(|_| is_lost && !is_full)
+}
+
+/// The unspecified witness or storage location on which a month depends, as the end of a phrase.
+fn proviso(at: &At) -> String {
+    let (ground, failures) = (Ground::of(&at.tried.cluster), at.tried.cluster.failures);
+    let standing = ground.after(failures);
+    match standing.footing() {
+        Footing::IfElsewhere => format!(", if {}", third_place(&ground, standing, failures)),
+        Footing::Kept | Footing::Lost => String::new(),
+    }
 }
 
 /// What the chart says about a month.
@@ -131,9 +158,10 @@ pub(super) fn headline(loss: Loss, growth: &Growth) -> String {
         (_, Some(end)) if end.number == 0 && end.tried.lacks_only_disk_space() => {
             format!("Not even the disks of the present VMs fit {condition}.")
         }
-        (_, Some(end)) if end.number == 0 => {
-            format!("Not even the present VMs fit {condition}.")
-        }
+        (_, Some(end)) if end.number == 0 => match not_survived(end) {
+            Some(why) => format!("Not even the present VMs are protected {condition}: {why}."),
+            None => format!("Not even the present VMs fit {condition}."),
+        },
         (None, Some(end)) => format!(
             "{rate} the hosts are full in month {} at the latest ({}); before that it is \
              undecided whether all VMs fit {condition}.",
