@@ -2,6 +2,9 @@
 //!
 //! As many as leave the others room for all VMs, votes and data while as many may fail as the plan asks for. The number
 //! is enclosed like that of hosts to buy: what is enough is shown by a placement, one more is refuted.
+//! The placement also keeps anti-affinity rules, hard or soft, and moves no running VM to an incompatible CPU.
+
+mod constraints;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,12 +14,15 @@ use super::enclose::{Side, enclose};
 use super::{At, Enclosed, Tried, quick};
 use crate::assess::{Answers, assess};
 use crate::base::sorting::sort_by;
-use crate::cluster::HostIndex;
+use crate::cluster::{Cluster, HostIndex};
 use crate::model::{HostGroup, HostState, Plan, Power, member_name};
 use crate::placement::Answer;
 use crate::settings::Effort;
 use crate::settings::costs::idle_watts;
 use crate::survival::{Footing, Ground, Standing};
+use constraints::Constraints;
+#[doc(hidden)]
+pub use constraints::Obstacle;
 
 /// Hosts that may be off together.
 #[derive(Debug, Clone)]
@@ -56,11 +62,21 @@ pub struct Off {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
+    off_with_obstacle(plan, effort).map(|(off, _)| off)
+}
+
+/// The result of [`off`], and the constraint that rules out the hosts in [`Off::tried`], if one does.
+pub(crate) fn off_with_obstacle(plan: &Plan, effort: Effort) -> Option<(Off, Option<Obstacle>)> {
     let cluster = crate::validate::check(plan).cluster?;
     let failures = cluster.failures;
     let ground = Ground::of(&cluster);
     let serving = cluster.hosts_in_service().count() as u32;
-    let order = order(plan);
+    let constraints = Constraints::of(&cluster, effort);
+    let out = needed_last(&cluster, &order(plan), &constraints);
+    let hosts = out.iter().map(|host| cluster.host(*host));
+    let order: Vec<(usize, u32)> = hosts.map(|host| (host.group, host.member)).collect();
+    let obstacle =
+        |count: u32, tried: &Tried| constraints.obstacle(&out[..count as usize], &tried.cluster);
     let name = |at: &(usize, u32)| {
         let group = &plan.hosts[at.0];
         member_name(&group.name, group.count, at.1)
@@ -68,11 +84,9 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
     // Copies on hosts that are off for a night are not written anew, and these hosts come back with their votes.
     // But a place in which none stays on has taken along what stands there.
     let standing = |count: u32, tried: &Tried| {
-        let off: Vec<String> = order[..count as usize].iter().map(name).collect();
-        let out = cluster
-            .host_indices()
-            .filter(|host| off.contains(&cluster.host_name(*host)));
-        let for_a_night = ground.survives_beside(&out.collect::<Vec<HostIndex>>(), failures);
+        let off = &out[..count as usize];
+        let off = cluster.host_indices().filter(|host| off.contains(host));
+        let for_a_night = ground.survives_beside(&off.collect::<Vec<HostIndex>>(), failures);
         for_a_night.worse(Ground::of(&tried.cluster).survives_beside(&[], failures))
     };
     let most = serving
@@ -80,12 +94,18 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
         .min(order.len() as u32);
     let found = enclose(0, most, None, |count, closely| {
         let effort = if closely { effort } else { quick(effort) };
-        let tried = Tried::of(&without(plan, &order[..count as usize]), failures, effort)?;
+        let mut tried = Tried::of(&without(plan, &order[..count as usize]), failures, effort)?;
         // Of hosts to buy few are too few; here few may be off.
-        let side = match tried.answer {
+        let side = match &tried.answer {
             Answer::Impossible(_) => Side::Above,
             _ if standing(count, &tried).footing() != Footing::Kept => Side::Above,
-            Answer::Placed(_) => Side::Below,
+            _ if obstacle(count, &tried).is_some() => Side::Above,
+            Answer::Placed(_) if count == 0 => Side::Below,
+            Answer::Placed(found) => {
+                tried.answer =
+                    Answer::Placed(constraints.placement(&tried.cluster, found, effort)?);
+                Side::Below
+            }
             Answer::Undecided => Side::Open,
         };
         Some((side, tried))
@@ -94,7 +114,8 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
     let above = found.above.as_ref();
     let too_many = above.map_or(0, |at| at.number);
     let chosen = &order[..count];
-    Some(Off {
+    let obstacle = above.and_then(|at| obstacle(at.number, &at.tried));
+    let off = Off {
         serving,
         failures,
         hosts: chosen.iter().map(name).collect(),
@@ -110,7 +131,27 @@ pub fn off(plan: &Plan, effort: Effort) -> Option<Off> {
         too_many: above.map_or(Standing::FIRM, |at| standing(at.number, &at.tried)),
         tried: order[..too_many as usize].iter().map(name).collect(),
         found,
-    })
+    };
+    Some((off, obstacle))
+}
+
+/// The hosts of `order`, with those at the end that a constraint needs once the earlier ones are off.
+fn needed_last(
+    cluster: &Cluster,
+    order: &[(usize, u32)],
+    constraints: &Constraints,
+) -> Vec<HostIndex> {
+    let hosts = cluster.hosts.iter().map(|host| (host.group, host.member));
+    let indices: BTreeMap<(usize, u32), HostIndex> = hosts.zip(cluster.host_indices()).collect();
+    let (mut off, mut needed) = (Vec::new(), Vec::new());
+    for host in order.iter().filter_map(|at| indices.get(at)) {
+        off.push(*host);
+        if constraints.shortage(&off).is_some() {
+            needed.extend(off.pop());
+        }
+    }
+    off.extend(needed);
+    off
 }
 
 /// The plan with its VMs where they were shown to have room.

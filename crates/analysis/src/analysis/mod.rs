@@ -15,7 +15,7 @@ pub use placements::{PlacementChoice, PlacementChoices};
 use crate::advice::balance::{self, Balance};
 use crate::advice::growth::Otherwise;
 use crate::advice::moves::{self, fewest_moves};
-use crate::advice::off::{self, Off};
+use crate::advice::off::{self, Obstacle, Off};
 use crate::advice::start::{self, Starts};
 use crate::advice::{self, Frontier, Growth, Next, Purchases, Worth};
 use crate::assess::{Answers, Assessment, assess};
@@ -99,7 +99,7 @@ struct Results {
     growth: OnceLock<Option<Growth>>,
     growth_otherwise: OnceLock<Option<Otherwise>>,
     balance: OnceLock<Option<Balance>>,
-    hosts_off: OnceLock<Option<Off>>,
+    hosts_off: OnceLock<Option<(Off, Option<Obstacle>)>>,
     spare_worth: OnceLock<Option<Worth>>,
     starts: OnceLock<Option<Starts>>,
 }
@@ -371,7 +371,13 @@ impl<'a> Analysis<'a> {
 
     /// The hosts that can be powered off.
     pub fn hosts_off(&self) -> Option<&Off> {
-        let find = || off::off(&self.plan, self.effort);
+        self.hosts_off_with_obstacle().map(|(off, _)| off)
+    }
+
+    /// The same, with the placement constraint that keeps further hosts on.
+    #[doc(hidden)]
+    pub fn hosts_off_with_obstacle(&self) -> Option<&(Off, Option<Obstacle>)> {
+        let find = || off::off_with_obstacle(&self.plan, self.effort);
         self.results.hosts_off.get_or_init(find).as_ref()
     }
 

@@ -1,12 +1,17 @@
 //! How many hosts may be off at night?
 
+use std::collections::BTreeSet;
+
 use headroom::advice::off::off;
-use headroom::model::{Plan, PlatformId, StorageKind, Witness, WitnessPlace};
+use headroom::model::{
+    FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, Witness, WitnessPlace,
+};
 use headroom::report::advice::advice;
 use headroom::settings::Effort;
 use headroom::units::Memory;
 use headroom::validate::check;
 
+use test_support::oracle::Random;
 use test_support::plain::plain;
 use test_support::sites::{in_site, sites};
 use test_support::wording;
@@ -177,4 +182,123 @@ fn a_reason_keeps_the_name_that_it_begins_with() {
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
     let text = advice(&plan, "off", Effort::THOROUGH).unwrap().headline;
     wording::check_line(&text, &["v0"]);
+}
+
+/// Six hosts of 64 GiB that need no quorum.
+fn six_hosts(vms: &[(u64, usize)]) -> Plan {
+    let mut plan = plain(&[64; 6], vms);
+    plan.policy.quorum = Some(QuorumRule::NotNeeded);
+    plan
+}
+
+fn record(plan: &Plan) {
+    wording::record_advice(&advice(plan, "off", Effort::THOROUGH).unwrap());
+}
+
+/// A soft rule must hold while nothing fails, and a hard one also after a failure.
+#[test]
+fn enough_hosts_stay_on_for_anti_affinity() {
+    let _wording = wording::snapshot!();
+    let mut plan = six_hosts(&[(8, 0), (8, 1), (8, 2)]);
+    for vm in &mut plan.vms {
+        vm.anti_affinity = Some("etcd".to_owned());
+    }
+    plan.policy.anti_affinity_is_hard = Some(true);
+    assert_eq!(names(&plan).len(), 2);
+    plan.policy.anti_affinity_is_hard = Some(false);
+    assert_eq!(names(&plan).len(), 3);
+    record(&plan);
+    plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
+    assert_eq!(names(&plan).len(), 3);
+}
+
+/// The three AMD hosts are needed for their own VMs, so only Intel hosts can be off.
+#[test]
+fn each_cpu_type_keeps_hosts_for_its_running_vms() {
+    let _wording = wording::snapshot!();
+    let mut plan = six_hosts(&[(8, 0), (40, 3), (40, 4), (40, 5)]);
+    for (at, host) in plan.hosts.iter_mut().enumerate() {
+        host.processor = Some(["Intel Ice Lake", "AMD Genoa"][at / 3].to_owned());
+    }
+    assert_eq!(names(&plan), ["h2", "h1"]);
+    plan.vms.truncate(2);
+    plan.policy.tolerate = Some(0);
+    assert_eq!(names(&plan).len(), 4);
+    record(&plan);
+    // A container restarts to move, on any CPU.
+    plan.vms[0].restarts_to_move = true;
+    assert_eq!(names(&plan).len(), 5);
+}
+
+#[test]
+fn a_vm_keeps_one_of_its_possible_owners() {
+    let mut plan = six_hosts(&[(8, 0), (8, 2)]);
+    plan.policy.tolerate = Some(0);
+    plan.vms[0].possible_owners = vec!["h0".to_owned(), "h1".to_owned()];
+    plan.vms[1].possible_owners = vec!["h2".to_owned(), "h3".to_owned()];
+    let off = names(&plan);
+    for vm in &plan.vms {
+        assert!(vm.possible_owners.iter().any(|host| !off.contains(host)));
+    }
+}
+
+/// A cluster with two CPU vendors, three racks and two anti-affinity rules.
+fn mixed_cluster(random: &mut Random) -> Plan {
+    let hosts = 4 + random.below(5);
+    let vms: Vec<(u64, usize)> = (0..3 + random.below(8))
+        .map(|_| (2 + random.below(10), random.below(hosts) as usize))
+        .collect();
+    let mut plan = plain(&vec![64; hosts as usize], &vms);
+    plan.policy.quorum = Some(QuorumRule::NotNeeded);
+    plan.policy.tolerate = Some(random.below(2) as u32);
+    plan.policy.anti_affinity_is_hard = Some(random.chance(25));
+    for host in &mut plan.hosts {
+        host.processor = Some(["Intel", "AMD"][usize::from(random.chance(40))].to_owned());
+        host.fault_domain = Some(format!("rack{}", random.below(3)));
+    }
+    for vm in &mut plan.vms {
+        (vm.anti_affinity, vm.anti_affinity_by) = match random.below(5) {
+            0 => (Some("hosts".to_owned()), FailureUnit::Host),
+            1 => (Some("racks".to_owned()), FailureUnit::FaultDomain),
+            _ => continue,
+        };
+    }
+    plan
+}
+
+#[test]
+fn applying_the_advice_keeps_rules_and_cpu_types() {
+    let host = |plan: &Plan, vm: usize| {
+        let name = plan.vms[vm].current_host(0).unwrap();
+        let mut hosts = plan.hosts.iter();
+        hosts.find(|host| host.name == name).unwrap().clone()
+    };
+    let spread = |plan: &Plan, rule: &str| {
+        let vms = 0..plan.vms.len();
+        let members = vms.filter(|vm| plan.vms[*vm].anti_affinity.as_deref() == Some(rule));
+        let places = members.map(|vm| match rule {
+            "hosts" => host(plan, vm).name,
+            _ => host(plan, vm).fault_domain.unwrap(),
+        });
+        places.collect::<BTreeSet<String>>().len()
+    };
+    let mut advised = 0;
+    for seed in 0..100 {
+        let day = mixed_cluster(&mut Random::new(seed));
+        let found = off(&day, Effort::INTERACTIVE).unwrap();
+        let Some((night, answers)) = &found.then else {
+            continue;
+        };
+        advised += 1;
+        assert!(answers.tolerated() >= Some(found.failures), "seed {seed}");
+        for vm in 0..day.vms.len() {
+            let (from, to) = (host(&day, vm), host(night, vm));
+            assert!(!found.hosts.contains(&to.name), "seed {seed}");
+            assert_eq!(from.processor, to.processor, "seed {seed}");
+        }
+        for rule in ["hosts", "racks"] {
+            assert!(spread(night, rule) >= spread(&day, rule), "seed {seed}");
+        }
+    }
+    assert!(advised >= 50, "only {advised} plans had hosts to power off");
 }

@@ -120,7 +120,10 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<AdviceText> {
             limited(plan, frontier(Loss::of_plan(plan), found), is_any)
         }
         "balance" => Some(balance::balance(analysis.balance()?)),
-        "off" => Some(off::off(plan, analysis.hosts_off()?)),
+        "off" => {
+            let (found, obstacle) = analysis.hosts_off_with_obstacle()?;
+            Some(off::off(plan, found, obstacle.as_ref()))
+        }
         "worth" => Some(worth::worth(plan, analysis.spare_worth()?)),
         "growth" => {
             let found = analysis.growth()?;

@@ -9,7 +9,7 @@ use super::super::money::{currency, rounded};
 use super::super::quorum::assumed;
 use super::super::verdict::verdict_so_far;
 use super::hosts::why_too_few;
-use crate::advice::off::Off;
+use crate::advice::off::{Obstacle, Off};
 use crate::base::words::{counted, list};
 use crate::cluster::HostIndex;
 use crate::model::{Plan, PlatformId, QuorumRule, StorageKind};
@@ -17,7 +17,7 @@ use crate::placement::Answer;
 use crate::rules::power_off::most_off_on;
 use crate::settings::PolicyInForce;
 use crate::survival::{Cause, Footing, Ground};
-use crate::units::{count, fixed};
+use crate::units::{count, fixed, shown};
 
 /// For how long hosts are off, in hours of a day.
 const NIGHT: u64 = 10;
@@ -27,7 +27,7 @@ const DAYS: u64 = 365;
 const NAMED: usize = 6;
 
 /// Hosts that may be off together, and what that saves.
-pub fn off(plan: &Plan, off: &Off) -> AdviceText {
+pub fn off(plan: &Plan, off: &Off, obstacle: Option<&Obstacle>) -> AdviceText {
     let condition = condition(Loss::of_plan(plan), off.failures);
     let serving = counted(off.serving.into(), "host", "hosts");
     let is_untold = plan
@@ -46,7 +46,7 @@ pub fn off(plan: &Plan, off: &Off) -> AdviceText {
         return AdviceText::new(
             format!(
                 "No host was found that may be off {condition}. {}",
-                why(off)
+                why(off, obstacle)
             )
             .trim_end()
             .to_owned(),
@@ -81,7 +81,7 @@ pub fn off(plan: &Plan, off: &Off) -> AdviceText {
         [row],
     );
     let notes = [
-        why(off),
+        why(off, obstacle),
         format!(
             "Saved is what idle hosts draw with their cooling, if they are off for {NIGHT} hours each night. The VMs move \
              away before, and back after."
@@ -107,13 +107,14 @@ fn holds_disks(plan: &Plan) -> bool {
 }
 
 /// Why no more hosts may be off.
-fn why(off: &Off) -> String {
+fn why(off: &Off, obstacle: Option<&Obstacle>) -> String {
     let Some(above) = &off.found.above else {
         return String::new();
     };
     let ground = Ground::of(&above.tried.cluster);
     let why = match (&above.tried.answer, off.too_many.cause()) {
-        (Answer::Impossible(_), _) | (_, None) => why_too_few(Some(above)),
+        (Answer::Impossible(_), _) => why_too_few(Some(above)),
+        (_, None) => obstacle.map_or_else(|| why_too_few(Some(above)), describe),
         // It is not survived either while all hosts are on.
         _ if off.tried.is_empty() => beside_room(&ground, off.failures)
             .map_or(String::new(), |why| format!("With all hosts on, {why}.")),
@@ -131,6 +132,21 @@ fn why(off: &Off) -> String {
         // A proof may begin with the name of a VM.
         [] => why,
         tried => format!("With {} off: {why}", list(tried, NAMED)),
+    }
+}
+
+fn describe(obstacle: &Obstacle) -> String {
+    match obstacle {
+        Obstacle::NoHost(vm) => format!("no remaining host may run {}.", shown(vm)),
+        Obstacle::Processor(vm) => format!(
+            "too few hosts with a compatible CPU would remain for {} and the other VMs on its CPU type. A running VM \
+             cannot migrate to an incompatible CPU.",
+            shown(vm)
+        ),
+        Obstacle::AntiAffinity(rule) => format!(
+            "the VMs of anti-affinity rule “{}” could not stay as far apart as with all hosts on.",
+            shown(rule)
+        ),
     }
 }
 
