@@ -7,7 +7,8 @@ use crate::assess::Answers;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
 use crate::migration::schedule::bands::{self, Bands};
 use crate::migration::schedule::{
-    HostSchedule, PatchNight, drain_each, drain_host, survives_one_more,
+    HostSchedule, PatchNight, ServiceOutage, drain_each, drain_host, service_outages,
+    survives_one_more,
 };
 use crate::model::{FailureUnit, Plan};
 use crate::settings::ranges::Unsure;
@@ -26,6 +27,8 @@ pub struct Maintenance {
     pub drain_ranges: Vec<Bands>,
     /// The result of [`other_may_fail`].
     pub other_failure: Option<(FailureUnit, Vec<bool>)>,
+    /// The services that the schedule stops.
+    pub service_outages: Vec<ServiceOutage>,
 }
 
 impl Maintenance {
@@ -43,6 +46,7 @@ impl Maintenance {
             drain_ranges: bands::drains(plan, cluster, placement, &drains),
             drains,
             other_failure: other_may_fail(plan, placement, night, effort),
+            service_outages: service_outages(plan, cluster, placement, &night.schedule),
         }
     }
 }

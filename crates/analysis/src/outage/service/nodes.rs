@@ -6,6 +6,7 @@ use super::ANY_NUMBER;
 use crate::assess::Answers;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{FailureUnit, HostIndex, VmIndex};
+use crate::migration::schedule::spare_nodes;
 use crate::model::{Plan, Power, Service, Takeover};
 use crate::settings::service::{ServiceInForce, has_wrong_disk, replica};
 use crate::survival::Verdict;
@@ -103,13 +104,7 @@ impl<'a> Subject<'a> {
     }
 
     fn spare_by(&self, takeover: Takeover, needed: u32, witness: bool) -> Option<u32> {
-        let nodes = self.running();
-        let spare = nodes.checked_sub(needed)?;
-        let votes = nodes.saturating_add(u32::from(witness && nodes.is_multiple_of(2)));
-        Some(match takeover {
-            Takeover::GuestCluster => spare.min(votes.saturating_sub(1) / 2),
-            _ => spare,
-        })
+        spare_nodes(takeover, self.running(), needed, witness)
     }
 
     /// How many of its nodes may be missing when the whole cluster stops. With [`ANY_NUMBER`] it has as many here as

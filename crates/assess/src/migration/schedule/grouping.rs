@@ -3,7 +3,7 @@
 //! First of all no VM is shut down for it that other waves would keep running; then there are
 //! as few waves as possible; of those that are equal, the night with the least downtime is
 //! chosen by who plays them. No wave costs the cluster its votes or its data, as long as a wave of
-//! one host does not.
+//! one host does not. Hosts that together would stop a service are in different waves.
 //!
 //! Waves of as many hosts as the plan says, or else of as many as are proved to be as safe as one
 //! host at a time: as many others may fail as while the least safe of them is out alone, by room and
@@ -25,6 +25,7 @@ use std::collections::BTreeMap;
 
 use super::Wave;
 use super::elsewhere::Searched;
+use super::services::Services;
 use super::wave::{Planner, Target};
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, HostIndex, HostSet};
@@ -47,6 +48,7 @@ pub(super) struct Grouping<'a> {
     planner: &'a Planner<'a>,
     /// The planner for single hosts that fail, where others than these are to be tolerated.
     by_host: Option<&'a Planner<'a>>,
+    services: &'a Services,
     hosts: Vec<HostIndex>,
     /// For each host the sets of hosts that it belongs to and that must not all be out.
     together: Vec<Vec<HostSet>>,
@@ -61,10 +63,15 @@ pub(super) struct Grouping<'a> {
 }
 
 impl<'a> Grouping<'a> {
-    pub(super) fn of(planner: &'a Planner<'a>, by_host: Option<&'a Planner<'a>>) -> Grouping<'a> {
+    pub(super) fn of(
+        planner: &'a Planner<'a>,
+        by_host: Option<&'a Planner<'a>>,
+        services: &'a Services,
+    ) -> Grouping<'a> {
         Grouping {
             planner,
             by_host,
+            services,
             hosts: planner.cluster.hosts_in_service().collect(),
             together: never_together(planner),
             alone: BTreeMap::new(),
@@ -85,7 +92,13 @@ impl<'a> Grouping<'a> {
                 .iter()
                 .map(|hosts| self.planner.left_over(hosts))
                 .sum();
-            if best.as_ref().is_none_or(|(least, _)| down < *least) {
+            // Nodes of a service can also be down for lack of capacity. Waves of one host always pass.
+            let is_allowed = |hosts: &Vec<HostIndex>| {
+                hosts.len() == 1 || self.services.allow_wave(&self.planner.wave(hosts))
+            };
+            let is_better = best.as_ref().is_none_or(|(least, _)| down < *least);
+            if is_better && (down == 0 || self.services.is_empty() || groups.iter().all(is_allowed))
+            {
                 best = Some((down, groups));
             }
             if down == 0 {
@@ -189,14 +202,15 @@ impl<'a> Grouping<'a> {
         groups
     }
 
-    /// Whether these hosts may be out together: the cluster goes on, and no unit is
+    /// Whether these hosts may be out together: the cluster and its services go on, and no unit is
     /// stranded that would not be with one host after another. Of the hosts those are looked at
     /// that are `new`.
     fn may_be_out(&self, hosts: &[HostIndex], new: &[HostIndex]) -> bool {
         let out = HostSet::of(self.planner.cluster.hosts.len(), hosts.iter().copied());
         let mut sets = new.iter().flat_map(|host| &self.together[*host]);
         let strands = sets.any(|set| set.is_within(&out));
-        !strands && (hosts.len() == 1 || self.planner.stands_without(hosts))
+        let goes_on = || self.services.allow(hosts) && self.planner.stands_without(hosts);
+        !strands && (hosts.len() == 1 || goes_on())
     }
 
     /// Waves of as many hosts as are proved to be safe.

@@ -25,6 +25,7 @@ mod limits;
 mod moments;
 mod places;
 mod returning;
+mod services;
 mod sharing;
 mod simulate;
 mod wave;
@@ -45,6 +46,9 @@ pub use leaving::no_room_elsewhere;
 pub use limits::{Limits, MOST_AT_ONCE};
 pub use moments::weakest_moment;
 pub use returning::{Stuck, stuck_without_return};
+#[doc(hidden)]
+pub use services::spare_nodes;
+pub use services::{ServiceOutage, service_outages};
 pub use way::{Way, WhyDown, WhyQuick};
 
 /// Migrations at once that are looked at even where the limit is lower.
@@ -226,13 +230,14 @@ pub fn patch_night(
         .then(|| Cluster::failing_by(plan, FailureUnit::Host));
     let by_host = single.as_ref();
     let by_host = by_host.map(|cluster| wave::Planner::of(cluster, placement, effort));
-    let mut grouping = grouping::Grouping::of(&planner, by_host.as_ref());
+    let limits = Limits::of(plan);
+    let ways = way::Ways::of(plan, cluster, &Case::LIKELY);
+    let services = services::Services::of(plan, &planner, &ways, limits.at_once);
+    let mut grouping = grouping::Grouping::of(&planner, by_host.as_ref(), &services);
     let nights = match operations.hosts_at_once.value {
         Some(hosts) => vec![grouping.of_at_most(hosts)],
         None => grouping.safe(),
     };
-    let limits = Limits::of(plan);
-    let ways = way::Ways::of(plan, cluster, &Case::LIKELY);
     let patch = Some(patch_time(&operations, &Case::LIKELY));
     let played = nights.into_iter().map(|waves| {
         let work = simulate::Work {

@@ -19,14 +19,14 @@ use crate::chart::drawing::{self, Tone};
 use crate::cluster::{Cluster, VmIndex};
 use crate::migration::schedule::bands::{self, Bands};
 use crate::migration::schedule::{
-    Doubt, Lane, PatchNight, Schedule, Stuck, Wave, WhyDown, explain,
+    Doubt, Lane, PatchNight, Schedule, ServiceOutage, Stuck, Wave, WhyDown, explain,
 };
 use crate::model::Plan;
 use crate::report::words::{unit_name, vm_name};
 use crate::settings::Effort;
 use crate::settings::processors::{Alike, alike, processors};
 use crate::settings::ranges::{Range, Unsure};
-use crate::units::{Memory, count, duration};
+use crate::units::{Memory, count, duration, shown};
 
 /// Most moves that are listed here: a report has all.
 const MOST_LISTED: usize = 300;
@@ -51,6 +51,7 @@ pub fn describe_night(analysis: &Analysis) -> Option<AdviceText> {
         drains,
         drain_ranges: of_drains,
         other_failure,
+        service_outages,
         ..
     } = analysis.maintenance()?;
     let (others, whole_domain) = meanwhile(cluster, night, other_failure.as_ref());
@@ -71,6 +72,8 @@ pub fn describe_night(analysis: &Analysis) -> Option<AdviceText> {
     blocks.push(ranges::of_night(plan));
     blocks.extend(other_ways(cluster, of_night).map(Block::Note));
     blocks.extend(unlike_processors(plan).map(Block::Note));
+    let outages = service_outages.iter();
+    blocks.extend(outages.map(|outage| Block::Note(service_outage(plan, cluster, outage))));
     blocks.extend(notes(cluster, night).into_iter().map(Block::Note));
     let stuck = analysis.stuck_without_return();
     blocks.extend(stuck.map(|stuck| Block::Note(without_return(cluster, stuck))));
@@ -81,8 +84,9 @@ pub fn describe_night(analysis: &Analysis) -> Option<AdviceText> {
             moves(cluster, &night.schedule),
         ));
     }
+    let headline = headline(cluster, night, of_night, *main_uncertainty);
     Some(AdviceText {
-        headline: headline(cluster, night, of_night, *main_uncertainty),
+        headline: format!("{headline}{}", stopped_services(plan, service_outages)),
         blocks,
     })
 }
@@ -127,6 +131,33 @@ fn shut_down(schedule: &Schedule) -> String {
         0 => String::new(),
         some => format!(" {} {} shut down for it.", vms(some), are(some)),
     }
+}
+
+/// The sentence that ends the headline if the schedule stops services.
+fn stopped_services(plan: &Plan, outages: &[ServiceOutage]) -> String {
+    let names = outages.iter().map(|outage| service_name(plan, outage));
+    match outages.len() {
+        0 => String::new(),
+        1 => format!(" The update interrupts service {}.", list(names, 4)),
+        _ => format!(" The update interrupts services {}.", list(names, 4)),
+    }
+}
+
+fn service_outage(plan: &Plan, cluster: &Cluster, outage: &ServiceOutage) -> String {
+    let hosts = outage.hosts.iter().map(|host| cluster.host_name(*host));
+    let nodes = outage.vms.iter().map(|vm| vm_name(cluster, *vm));
+    format!(
+        "Service {} is interrupted when {} {} patched, because {} cannot migrate live. A different order of hosts \
+         does not avoid this.",
+        service_name(plan, outage),
+        list(hosts, 4),
+        are(outage.hosts.len() as u64),
+        list(nodes, 4)
+    )
+}
+
+fn service_name(plan: &Plan, outage: &ServiceOutage) -> String {
+    format!("“{}”", shown(&plan.services[outage.service].name))
 }
 
 /// On which condition VMs move while they run: the schedule takes it for granted.
