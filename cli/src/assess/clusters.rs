@@ -1,6 +1,6 @@
 //! Which clusters does a file hold, and what is the answer about each?
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use headroom::base::words::list;
@@ -196,7 +196,9 @@ pub fn answer(each: Each, arguments: &Arguments) -> Answer {
 fn each_once(remarks: &[(String, String)]) -> String {
     const MOST_NAMED: usize = 3;
     let mut clusters: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for (cluster, line) in remarks {
+    let mut seen = BTreeSet::new();
+    let remarks: Vec<_> = remarks.iter().filter(|one| seen.insert(*one)).collect();
+    for (cluster, line) in &remarks {
         clusters.entry(line).or_default().push(cluster);
     }
     let once = |(cluster, line): &(String, String)| match clusters.get(line.as_str())? {
@@ -206,7 +208,7 @@ fn each_once(remarks: &[(String, String)]) -> String {
             Some(format!("{}: {line}", list(many, MOST_NAMED)))
         }
     };
-    remarks.iter().filter_map(once).collect()
+    remarks.into_iter().filter_map(once).collect()
 }
 
 /// An answer under its heading, with a blank line after what stands before.

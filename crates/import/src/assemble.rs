@@ -261,6 +261,12 @@ fn put_vms(
             vm.memory_in_use = None;
             vm.memory_reservation = vm.memory_reservation.min(used);
         }
+        // Platforms count a VM's overhead as consumed, so a correct export can exceed the VM's size. More than twice
+        // the size suggests a wrong unit or column, and is left for validation to report.
+        let size = vm.memory.assigned();
+        if let Some(used) = vm.memory_in_use.filter(|used| *used <= size.times(2)) {
+            vm.memory_in_use = Some(used.min(size));
+        }
         plan.vms.push(vm);
     }
     assume_ha(plan, selection, is_ha_known, problems);

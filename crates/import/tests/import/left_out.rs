@@ -262,6 +262,27 @@ fn proxmox_says_memory_in_use_and_all_of_it() {
 }
 
 #[test]
+fn memory_in_use_above_the_size_is_capped_or_reported_once() {
+    let _wording = wording::snapshot!();
+    let problems = |used: &str| {
+        let vms: String = ('a'..='l')
+            .map(|name| format!("{name},2,8,{used}\n"))
+            .collect();
+        let plan = open(&format!(
+            "Host,Cores,Memory (GB)\nh1,16,256\n\nVM,vCPU,Memory (GB),Used memory (GB)\n{vms}"
+        ))
+        .plan;
+        let mut problems = headroom::validate::check(&plan).problems;
+        problems.retain(|problem| problem.code.0 == 1038);
+        problems
+    };
+    assert!(problems("8.25").is_empty());
+    let reported = problems("80");
+    assert_eq!(reported.len(), 1);
+    wording::check_problem(&reported, 1038, &["80 GiB", "72 GiB"]);
+}
+
+#[test]
 fn memory_in_use_alone_is_no_size() {
     let _wording = wording::snapshot!();
     for text in [

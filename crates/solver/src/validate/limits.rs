@@ -2,38 +2,53 @@
 
 use crate::base::problem::{Place, Problem};
 use crate::base::sorting::sort_by;
-use crate::base::words::{are, counted};
+use crate::base::words::{are, counted, list};
 use crate::cluster::sizing::counts;
 use crate::cluster::{Cluster, HostIndex};
 use crate::model::platform::Fact;
-use crate::model::{FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, Witness, WitnessPlace};
+use crate::model::{
+    FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, VmGroup, Witness, WitnessPlace,
+};
 use crate::settings::PolicyInForce;
 use crate::settings::choices::Choice;
 use crate::settings::ports::GuestPorts;
 use crate::survival::quorum::unit_sizes;
-use crate::units::{count, shown};
+use crate::units::{Memory, count, shown};
 
 /// Of 365 days.
 const MINUTES_PER_YEAR: u64 = 525_600;
 
-/// A VM that uses or changes more memory than it has.
+/// VMs that use or change more memory than they have: one warning for each field, at the first such VM.
 pub(super) fn check_e1038_more_than_assigned(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (index, group) in plan.vms.iter().enumerate() {
-        let assigned = group.memory.assigned();
-        for (field, entered) in [
-            ("vms[].memoryInUseMib", group.memory_in_use),
-            ("vms[].workload.workingSetMib", group.workload.working_set),
-        ] {
-            if entered.is_some_and(|entered| entered > assigned) {
-                problems.push(Problem::warning(
-                    1038,
-                    Place::Vm(index, field),
-                    "This is more than the VM's memory, which counts instead.".to_owned(),
-                    "Enter at most the memory of the VM.",
-                ));
-            }
+    const NAMED: usize = 4;
+    let mut check = |field, subject: &str, value: fn(&VmGroup) -> Option<Memory>| {
+        let groups = plan.vms.iter().enumerate();
+        let above = groups.filter_map(|(index, group)| {
+            let assigned = group.memory.assigned();
+            let entered = value(group).filter(|entered| *entered > assigned)?;
+            let excess = Memory::from_kib(entered.kib() - assigned.kib());
+            let name = shown(&group.name);
+            Some((index, format!("“{name}” ({entered}, {excess} too much)")))
+        });
+        let (indices, vms): (Vec<usize>, Vec<String>) = above.unzip();
+        if let Some(first) = indices.first() {
+            problems.push(Problem::warning(
+                1038,
+                Place::Vm(*first, field),
+                format!(
+                    "{subject} exceeds the VM's memory, and is capped at it, for {}.",
+                    list(vms, NAMED)
+                ),
+                "Enter at most the memory of the VM.",
+            ));
         }
-    }
+    };
+    check("vms[].memoryInUseMib", "Memory in use", |vm| {
+        vm.memory_in_use
+    });
+    check("vms[].workload.workingSetMib", "The working set", |vm| {
+        vm.workload.working_set
+    });
 }
 
 /// Patches that take longer than there is time.
