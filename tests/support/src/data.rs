@@ -276,7 +276,7 @@ impl Copies<'_> {
         plan.storage.kind != Some(StorageKind::StorageSpacesDirect)
             || each.iter().all(|drives| *drives == each[0])
             || left > gone
-            || left == gone && witness != Witness::None
+            || left == gone && !matches!(witness, Witness::None | Witness::Disk)
     }
 
     /// Everything is whole again on the hosts that are left, if there are places for it.

@@ -261,11 +261,13 @@ impl Ballots<'_> {
             (_, true) => 2 * (self.left() + u32::from(self.witness_is_up)) > before + 1,
             (_, false) => 2 * self.left().saturating_sub(1) > before.saturating_sub(1),
         };
+        // Microsoft's pool quorum table: more than half of the servers, or exactly half with a witness.
+        let of_pool = 2 * self.left() > members || 2 * self.left() == members && witness > 0;
         match self.plan.policy.quorum {
             Some(QuorumRule::NotNeeded) => true,
             Some(QuorumRule::DiskOnly) => self.witness_is_up,
             Some(QuorumRule::Majority) => of_all,
-            Some(QuorumRule::DynamicWithPool) => of_given_out && of_all,
+            Some(QuorumRule::DynamicWithPool) => of_given_out && of_pool,
             _ => of_given_out,
         }
     }

@@ -43,7 +43,7 @@ pub struct Storage {
     pub place: Stands,
     /// What votes beside two places that hold all data; `None`: nothing does.
     pub witness: Option<Stands>,
-    /// Whether something votes where half of the drives are left.
+    /// Whether the pool's owner is certain to break the tie when half of the drives remain.
     pub has_tie_breaker: bool,
     /// What fails as one, of all hosts that are up.
     pub units: Vec<Vec<HostIndex>>,
@@ -141,7 +141,8 @@ pub(super) fn storage(plan: &Plan, policy: &PolicyInForce) -> Vec<Storage> {
             } else {
                 Stands::Elsewhere
             },
-            has_tie_breaker: policy.witness.value != Witness::None,
+            // Storage Spaces Direct does not support a disk witness.
+            has_tie_breaker: !matches!(policy.witness.value, Witness::None | Witness::Disk),
             units: units.iter().map(|unit| unit.hosts.clone()).collect(),
             places: (0..units.len())
                 .filter(|at| units[*at].name.is_some())

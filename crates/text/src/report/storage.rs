@@ -214,7 +214,7 @@ fn votes_of_pool(cluster: &Cluster, data: &Pool, copies: u32) -> String {
     let mut quorum = Quorum::of(cluster);
     let has_votes = data.storage.kind == StorageKind::StorageSpacesDirect
         && quorum.voting.rule == QuorumRule::DynamicWithPool;
-    quorum.voting.rule = QuorumRule::Majority;
+    quorum.voting = quorum.voting.of_pool();
     let survived = quorum.at_once().unwrap_or_default();
     if has_votes && survived < copies {
         format!(

@@ -316,6 +316,8 @@ impl<'a> Ballots<'a> {
             _ => 1,
         };
         let all_ever = 2 * stays(weight) > self.members + weight;
+        // Microsoft's pool quorum table: more than half of the servers, or exactly half with a witness.
+        let of_pool = 2 * left > self.members || 2 * left == self.members && stays(1) > left;
         let anew = match (before % 2 == 0, witness_before && has_witness) {
             (false, _) => 2 * left > before,
             (true, true) => 2 * stays(1) > before + 1,
@@ -328,7 +330,7 @@ impl<'a> Ballots<'a> {
                 QuorumRule::DiskOnly => self.witness_is_up,
                 QuorumRule::Majority => all_ever,
                 QuorumRule::Dynamic => anew,
-                QuorumRule::DynamicWithPool => anew && all_ever,
+                QuorumRule::DynamicWithPool => anew && of_pool,
             }
     }
 }

@@ -96,9 +96,26 @@ impl Voting {
             QuorumRule::Majority => self.lasting_tally(all),
             QuorumRule::DynamicWithPool if given_out_anew.is_majority() => Tally {
                 is_of_pool: true,
-                ..self.lasting_tally(all)
+                ..self.of_pool().lasting_tally(all)
             },
             QuorumRule::Dynamic | QuorumRule::DynamicWithPool => given_out_anew,
+        }
+    }
+
+    /// The quorum of a Storage Spaces Direct pool on these hosts, with equal numbers of drives.
+    ///
+    /// The witness has no vote in the pool. If exactly half of the drives remain, the host that owns the pool
+    /// breaks the tie. In the worst case the owner has failed, and Microsoft's table promises that the remaining
+    /// half takes over only in a cluster with a witness. An odd number of hosts cannot tie.
+    ///
+    /// Source: Microsoft, "Understanding cluster and pool quorum".
+    #[doc(hidden)]
+    pub fn of_pool(self) -> Voting {
+        let can_tie = self.hosts.is_multiple_of(2);
+        Voting {
+            rule: QuorumRule::Majority,
+            witness: if can_tie { self.witness } else { Witness::None },
+            ..self
         }
     }
 
@@ -128,7 +145,7 @@ impl Voting {
                 QuorumRule::Dynamic => self.left(gone).dynamic_tally(now).is_majority(),
                 QuorumRule::DynamicWithPool => {
                     self.left(gone).dynamic_tally(now).is_majority()
-                        && self.lasting_tally(all).is_majority()
+                        && self.of_pool().lasting_tally(all).is_majority()
                 }
             }
     }
@@ -286,7 +303,7 @@ mod tests {
             (6, Witness::Disk, [Always; 3]),
         ];
         for (hosts, witness, expected) in table {
-            let pool = voting(QuorumRule::Majority, hosts, witness);
+            let pool = voting(QuorumRule::DynamicWithPool, hosts, witness).of_pool();
             assert_eq!(row(pool), expected, "{hosts} hosts, {witness:?}");
             // The cluster with its pool survives what both survive.
             let both = voting(QuorumRule::DynamicWithPool, hosts, witness);

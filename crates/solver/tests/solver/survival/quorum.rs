@@ -109,7 +109,7 @@ fn a_host_in_maintenance_votes_and_one_that_is_off_is_missed() {
     // Votes that are given out anew are not missed: three hosts and a disk.
     five.platform = PlatformId::HyperV2022;
     check(&five, Some(1), Some(1), Status::Ok);
-    // A pool misses them all the same: six votes, four needed and left.
+    // A pool still counts them: it needs three of the five hosts.
     five.policy.quorum = Some(QuorumRule::DynamicWithPool);
     check(&five, Some(0), Some(0), Status::Broken);
     // xapi counts those that are not disabled.

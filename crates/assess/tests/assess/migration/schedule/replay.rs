@@ -106,6 +106,8 @@ fn keeps_votes(case: &Case, out: usize, failed: usize) -> bool {
         _ => 1,
     };
     let static_majority = 2 * (left + extra) > members as i64 + extra;
+    // Microsoft's pool quorum table: more than half of the servers, or exactly half with a witness.
+    let pool_majority = 2 * left > members as i64 || 2 * left == members as i64 && extra > 0;
     // Given out anew among those that are up: an odd number of votes.
     let (votes, lost) = match (up % 2, case.witness) {
         (1, _) => (up as i64, failed as i64),
@@ -118,7 +120,7 @@ fn keeps_votes(case: &Case, out: usize, failed: usize) -> bool {
             QuorumRule::NotNeeded | QuorumRule::DiskOnly => true,
             QuorumRule::Majority => static_majority,
             QuorumRule::Dynamic => dynamic_majority,
-            QuorumRule::DynamicWithPool => dynamic_majority && static_majority,
+            QuorumRule::DynamicWithPool => dynamic_majority && pool_majority,
         }
 }
 

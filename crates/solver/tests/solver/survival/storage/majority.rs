@@ -216,3 +216,32 @@ fn a_witness_is_a_place_where_copies_are_written_anew() {
     plan.policy.witness = Some(Witness::None);
     assert_eq!(data(&plan).survived(), Some(1));
 }
+
+/// Microsoft's pool quorum table, with the witness on a host that may fail.
+#[test]
+fn losing_the_witness_costs_the_pool_no_vote() {
+    let kind = StorageKind::StorageSpacesDirect;
+    for (hosts, tolerated) in [(2, 0), (3, 1), (4, 1), (5, 2), (6, 2)] {
+        let mut plan = stored(kind, Protection::ThreeCopies, hosts, (4, TB));
+        plan.policy.witness = Some(Witness::None);
+        assert_eq!(answers(&plan).tolerated(), Some(tolerated), "{hosts}");
+        plan.policy.witness = Some(Witness::FileShare);
+        plan.policy.witness_place = Some(WitnessPlace::FaultDomain("h1".to_owned()));
+        let with_witness = answers(&plan);
+        assert_eq!(with_witness.tolerated(), Some(tolerated), "{hosts}");
+        let text = headroom::report::storage::sentence(&with_witness).unwrap();
+        assert!(hosts != 5 || !text.contains("majority"), "{text}");
+    }
+}
+
+/// The first host has half of the drives.
+#[test]
+fn a_disk_witness_does_not_break_a_tie_between_drives() {
+    let kind = StorageKind::StorageSpacesDirect;
+    let mut plan = stored(kind, Protection::ThreeCopies, 3, (4, TB));
+    plan.hosts[0].drives = Some(8);
+    for (witness, survived) in [(Witness::Disk, 0), (Witness::Cloud, 1)] {
+        plan.policy.witness = Some(witness);
+        assert_eq!(data(&plan).survived(), Some(survived), "{witness:?}");
+    }
+}
