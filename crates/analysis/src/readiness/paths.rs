@@ -113,6 +113,12 @@ pub(super) const CHECKS: &[Check] = &[
 const PORTS: Place = Place::Field("network.ports");
 const NO_PORTS: &str = "the plan does not say which ports a host has";
 
+/// Whether a write waits for other hosts. Replicated disks are copied later, over any network.
+fn writes_synchronously(plan: &Plan) -> bool {
+    let mut kinds = plan.storage_kinds();
+    kinds.any(|kind| kind.is_on_hosts() && kind != StorageKind::Replicated)
+}
+
 /// What needs network ports: disks only where hosts reach them through the same network.
 fn roles(plan: &Plan) -> impl Iterator<Item = PortRole> {
     let is_on_hosts = plan.storage_kinds().any(StorageKind::is_on_hosts);
@@ -154,7 +160,9 @@ fn redundant(plan: &Plan, _: &Answers) -> Option<Seen> {
         return unknown(PORTS, NO_PORTS);
     }
     let has_none = |role: &PortRole| plan.network.ports_for(*role).next().is_none();
-    let without: Vec<PortRole> = roles(plan).filter(has_none).collect();
+    let needed =
+        roles(plan).filter(|role| *role != PortRole::Storage || writes_synchronously(plan));
+    let without: Vec<PortRole> = needed.filter(has_none).collect();
     if !without.is_empty() {
         return known(PORTS, false, format!("no port for {}", names(without)));
     }
@@ -256,7 +264,7 @@ pub fn speed_for_disks(plan: &Plan) -> BitRate {
 }
 
 fn storage_network(plan: &Plan, _: &Answers) -> Option<Seen> {
-    if !plan.storage_kinds().any(StorageKind::is_on_hosts) {
+    if !writes_synchronously(plan) {
         return None;
     }
     let is_large = has_many_with_disks(plan);

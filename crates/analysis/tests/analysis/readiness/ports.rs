@@ -1,6 +1,8 @@
 //! What follows from the network ports of a host, by what goes through them?
 
-use headroom::model::{HostState, Plan, PlatformId, Service, SharedDisk, StorageKind, Transport};
+use headroom::model::{
+    HostState, Plan, PlatformId, PortRole, Service, SharedDisk, StorageKind, Transport,
+};
 use headroom::readiness::State;
 use headroom::readiness::State::{Met, Missing, NotTold};
 use headroom::settings::NetworkInForce;
@@ -200,4 +202,28 @@ fn guests_past_the_switch_need_two_ports() {
     check("P9", "guests: 1 sr-iov", Missing);
     check("P9", "guests: 2 sr-iov", NotTold);
     check("P9", "guests: 1", NotTold);
+}
+
+#[test]
+fn asynchronous_replication_needs_no_storage_network() {
+    let mut plan = plain(&[64; 3], &[(8, 0)]);
+    plan.storage.kind = Some(StorageKind::Replicated);
+    plan.network.link_speed = Some(BitRate::from_gigabits(1));
+    assert_eq!(state(&plan, "P5"), None);
+    plan.network.ports = read("2 x 1 Gbit/s").unwrap();
+    plan.network.ports[0].roles = vec![
+        PortRole::Management,
+        PortRole::Heartbeat,
+        PortRole::Migration,
+        PortRole::Guests,
+    ];
+    assert_eq!(state(&plan, "P1"), Some(NotTold));
+    // A synchronous pool beside it still does.
+    plan.pools.push(headroom::model::Pool {
+        name: "mirrored".to_owned(),
+        kind: Some(StorageKind::StorageSpacesDirect),
+        ..Default::default()
+    });
+    assert_eq!(state(&plan, "P1"), Some(Missing));
+    assert_eq!(state(&plan, "P5"), Some(Missing));
 }
