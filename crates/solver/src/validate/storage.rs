@@ -176,7 +176,8 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
         None => tell(
             1044,
             format!(
-                "{} does not keep data as {kept} on {}{}; they count as two copies.",
+                "{} does not keep data as {kept} on {}{}; for failures they count as two copies, \
+                 and they take no less space than specified.",
                 storage.kind.word().label,
                 counted(hosts.into(), "host", "hosts"),
                 if is_of_two_racks(storage) {

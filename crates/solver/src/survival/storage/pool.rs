@@ -1,6 +1,6 @@
 //! Are the data in one pool still served when hosts fail?
 
-use super::scheme::{Scheme, is_of_two_racks, scheme_of};
+use super::scheme::{Scheme, is_mirrored_in_two_sites, is_of_two_racks, scheme_of};
 use crate::base::sorting::sort_by;
 use crate::cluster::{Cluster, FailureOrder, HostIndex, Stands, Storage};
 use crate::model::{Protection, StorageKind};
@@ -24,6 +24,8 @@ pub struct Pool {
     /// What it holds at most, if more than that is written: then not all data are there.
     pub(super) too_small: Option<DiskSpace>,
     pub(super) one_after_another: bool,
+    /// The plan's protection, if the storage does not support it. It still determines the space needed.
+    unsupported: Option<Protection>,
 }
 
 /// Which hosts hold pieces, and which pieces are missing.
@@ -59,11 +61,13 @@ impl Pool {
             storage: storage.clone(),
             beside: Vec::new(),
             too_small: None,
+            unsupported: None,
             one_after_another: cluster.failure_order == FailureOrder::OneAfterAnother,
         };
         let up = data.begin(&[], data.witness()).up;
         if !data.is_outside() && data.scheme_of(&up, &[]).is_none() {
             // What the storage cannot do is warned of, and the least that protects data is assumed.
+            data.unsupported = Some(storage.protection);
             data.storage.protection = Protection::TwoCopies;
         }
         data
@@ -247,6 +251,7 @@ impl Pool {
     pub fn kept_as(&self, protection: Protection) -> Option<Pool> {
         let mut other = self.clone();
         other.storage.protection = protection;
+        other.unsupported = None;
         let is_possible = other.lacks_places().is_some_and(|lacks| !lacks) && other.holds(0);
         other.too_small = None;
         is_possible.then_some(other)
@@ -414,6 +419,13 @@ impl Pool {
         let missing = state.missing.iter().map(|at| holders[*at].domain);
         let mut missing: Vec<u32> = missing.collect();
         sort_by(&mut missing, Ord::cmp);
+        if is_mirrored_in_two_sites(&self.storage) {
+            // Each site has two copies, and the witness has as many votes as a site.
+            let sites = missing.chunk_by(|one, other| one == other);
+            let lost: u32 = sites.map(|hosts| hosts.len().min(2) as u32).sum();
+            let has_witness = self.storage.witness.is_some() && state.has_witness;
+            return lost + 2 * u32::from(!has_witness);
+        }
         // In fewer places, or on fewer hosts, than it asks for, one has several.
         let witness = u32::from(self.storage.witness.is_some());
         let each_of = |places: u32| {
@@ -470,7 +482,11 @@ impl Pool {
         // Two hosts that are left of more are not a cluster that was built of two.
         let least = self.storage.holders.len().min(3);
         let all = (up.len() + missing.len()).max(least) as u32;
-        scheme_of(&self.storage, all)
+        let scheme = scheme_of(&self.storage, all)?;
+        Some(match self.unsupported {
+            Some(protection) => scheme.with_space_of(protection, &self.storage),
+            None => scheme,
+        })
     }
 }
 

@@ -5,7 +5,7 @@
 //! Nutanix, resilient capacity. What a table has for hybrid and for all-flash servers, the hybrid
 //! figure is taken of: it promises less.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::Storage;
 use crate::model::{Protection, StorageKind};
@@ -35,7 +35,57 @@ pub fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
             storage.protection,
             Protection::TwoCopies | Protection::FourCopies
         );
+    if is_vsan(storage) && storage.protection == Protection::FourCopies {
+        let scheme = vsan_four_copies(storage)?;
+        let is_express = storage.kind == StorageKind::VsanExpress;
+        return Some(if is_express {
+            scheme.with_file_system()
+        } else {
+            scheme
+        });
+    }
     scheme(storage.kind, storage.protection, hosts, drives).filter(|_| is_possible)
+}
+
+/// The hosts that a vSAN mirror needs within a site: two for the copies and one for a witness component.
+pub(super) const HOSTS_OF_A_SITE_MIRROR: u32 = 3;
+
+fn is_vsan(storage: &Storage) -> bool {
+    matches!(
+        storage.kind,
+        StorageKind::VsanOriginal | StorageKind::VsanExpress
+    )
+}
+
+/// Whether this is a stretched vSAN with a mirror in each of its two sites.
+pub(super) fn is_mirrored_in_two_sites(storage: &Storage) -> bool {
+    is_vsan(storage)
+        && storage.protection == Protection::FourCopies
+        && matches!(hosts_by_place(storage)[..], [one, other] if one.min(other) >= HOSTS_OF_A_SITE_MIRROR)
+}
+
+/// The number of hosts in each of the places that copies are kept apart by.
+fn hosts_by_place(storage: &Storage) -> Vec<u32> {
+    let mut places = BTreeMap::<u32, u32>::new();
+    for holder in &storage.holders {
+        *places.entry(holder.domain).or_default() += 1;
+    }
+    places.into_values().collect()
+}
+
+/// The vSAN policy that keeps four copies on these hosts, if there is one.
+///
+/// Source: Broadcom KB 394978, failure scenarios of stretched clusters.
+fn vsan_four_copies(storage: &Storage) -> Option<Scheme> {
+    match hosts_by_place(storage).len() {
+        // Survives a site, and then one more host.
+        _ if is_mirrored_in_two_sites(storage) => {
+            Some(copies(4, 3, 2 * HOSTS_OF_A_SITE_MIRROR + 1))
+        }
+        // RAID-1 for n failures needs 2n + 1 fault domains.
+        7.. => Some(copies(4, 3, 7)),
+        _ => None,
+    }
 }
 
 /// Whether Storage Spaces Direct keeps copies apart by two racks or rooms: there it has two copies or four,
@@ -143,6 +193,27 @@ impl Scheme {
         Scheme {
             taken: self.taken * 1131,
             written: self.written * 1000,
+            ..self
+        }
+    }
+
+    /// This two-copy scheme with the space of an unsupported protection, if that needs more.
+    pub(super) fn with_space_of(self, protection: Protection, storage: &Storage) -> Scheme {
+        let (taken, written) = match protection {
+            Protection::TwoCopies | Protection::SingleParity | Protection::DualParity => {
+                return self;
+            }
+            Protection::ThreeCopies => (3, 1),
+            Protection::FourCopies | Protection::NestedMirror => (4, 1),
+            Protection::NestedParity => {
+                let drives = storage.holders.iter().map(|holder| holder.drives).min();
+                let nested = nested_parity(drives.unwrap_or(0));
+                (nested.taken, nested.written)
+            }
+        };
+        Scheme {
+            taken: self.taken * taken,
+            written: self.written * written * 2,
             ..self
         }
     }

@@ -8,6 +8,7 @@
 //! that its data are of what it would have room for alone. These parts must not be more than one.
 
 use super::pool::State;
+use super::scheme::{HOSTS_OF_A_SITE_MIRROR, is_mirrored_in_two_sites};
 use super::{Data, Pool, Scheme};
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Holder, HostIndex, Stands};
@@ -158,7 +159,11 @@ impl Pool {
     /// The places of a scheme that these hosts are. Where copies are kept apart by fault domains,
     /// two of them may be in one.
     fn places_for(&self, scheme: Scheme, holders: &[usize]) -> u32 {
-        let each = self.pieces_in_a_domain(scheme);
+        let each = if is_mirrored_in_two_sites(&self.storage) {
+            HOSTS_OF_A_SITE_MIRROR
+        } else {
+            self.pieces_in_a_domain(scheme)
+        };
         let mut domains: Vec<u32> = self.domains(holders.iter().copied());
         sort_by(&mut domains, Ord::cmp);
         let hosts = domains

@@ -1,6 +1,7 @@
 //! Data under failures: published worked examples, and small clusters where every way to spread
 //! pieces is tried.
 
+mod four_copies;
 mod majority;
 mod pool;
 mod space;
