@@ -233,6 +233,29 @@ impl Copies<'_> {
         lay(self, 0, self.pieces() as usize, &mut Vec::new(), lost)
     }
 
+    /// VMware: a host in maintenance contributes no storage. Microsoft: no I/O flows to the drives of a paused
+    /// server. Nutanix: a controller VM in maintenance is part of no storage connection.
+    fn serves(&self, at: usize) -> bool {
+        let stops = matches!(
+            self.plan.storage.kind,
+            Some(
+                StorageKind::VsanOriginal
+                    | StorageKind::VsanExpress
+                    | StorageKind::StorageSpacesDirect
+                    | StorageKind::Nutanix
+            )
+        );
+        let is_stopped = stops && self.plan.hosts[at].state == HostState::Maintenance;
+        !is_stopped && !self.down.contains(&at)
+    }
+
+    /// Microsoft: volumes stay incomplete until a paused server resumes.
+    fn has_paused_server(&self) -> bool {
+        let mut hosts = self.plan.hosts.iter();
+        self.plan.storage.kind == Some(StorageKind::StorageSpacesDirect)
+            && hosts.any(|host| host.state == HostState::Maintenance && host.drives != Some(0))
+    }
+
     fn is_served(&self) -> bool {
         let is_left = (0..self.plan.hosts.len()).any(|at| !self.down.contains(&at));
         if !is_left {
@@ -244,9 +267,10 @@ impl Copies<'_> {
         let hosts = self.plan.hosts.len();
         let has_monitors = 2 * (hosts - self.down.len()) > hosts;
         let witness = u32::from(self.has_witness && !self.is_beside_there);
-        self.had_all.iter().any(|at| !self.down.contains(at))
+        let silent: BTreeSet<usize> = (0..hosts).filter(|at| !self.serves(*at)).collect();
+        self.had_all.iter().any(|at| self.serves(*at))
             && (self.plan.storage.kind != Some(StorageKind::Ceph) || has_monitors)
-            && self.most_on(&self.down) + witness <= rule(self.plan).1
+            && self.most_on(&silent) + witness <= rule(self.plan).1
             && self.has_most_drives()
             && self.has_least_copies()
     }
@@ -268,20 +292,21 @@ impl Copies<'_> {
             own => own.or(plan.storage.drives).unwrap_or(0).max(1),
         };
         let each: Vec<u32> = (0..plan.hosts.len()).map(drives).collect();
-        let is_down = |at: &usize| self.down.contains(at);
+        let is_down = |at: &usize| !self.serves(*at);
         let gone: u32 = (0..each.len()).filter(is_down).map(|at| each[at]).sum();
         let left = each.iter().sum::<u32>() - gone;
         let witness = plan.policy.witness;
         let witness = witness.unwrap_or(plan.platform_facts().witness.value);
         plan.storage.kind != Some(StorageKind::StorageSpacesDirect)
-            || each.iter().all(|drives| *drives == each[0])
+            || each.iter().all(|drives| *drives == each[0]) && !self.has_paused_server()
+            || self.down.iter().all(|at| each[*at] == 0)
             || left > gone
             || left == gone && !matches!(witness, Witness::None | Witness::Disk)
     }
 
     /// Everything is whole again on the hosts that are left, if there are places for it.
     fn write_anew(&mut self) {
-        let up = (0..self.plan.hosts.len()).filter(|at| !self.down.contains(at));
+        let up = (0..self.plan.hosts.len()).filter(|at| self.serves(*at));
         let up: Vec<usize> = up
             .filter(|at| self.plan.hosts[*at].drives != Some(0))
             .collect();
@@ -293,7 +318,7 @@ impl Copies<'_> {
         });
         let is_possible = of_domain.sum::<usize>() >= self.pieces() as usize
             && (!self.has_witness || self.is_beside_there);
-        if is_possible && !self.waits {
+        if is_possible && !self.waits && !self.has_paused_server() {
             self.had_all = up;
         }
     }

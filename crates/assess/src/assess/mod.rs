@@ -425,7 +425,7 @@ impl Answers {
         if lost.name.is_none() {
             return self.fail_in(placement, &lost.hosts, effort);
         }
-        // Hosts in maintenance run no VMs, but vote and hold data.
+        // Hosts in maintenance run no VMs, but vote and may serve data.
         let all = self.cluster.failing_with(lost);
         let standing = self.ground.may_fail(&[], &all);
         FailureOutcome {

@@ -76,7 +76,7 @@ pub struct Holder {
     pub drive: DiskSpace,
     /// What it is in that copies are kept apart by: a fault domain, or the host itself.
     pub domain: u32,
-    /// Whether it is up: what a host holds that is off is missing.
+    /// Whether it serves its data. An offline host does not, nor on some storage does a host in maintenance.
     pub is_up: bool,
 }
 
@@ -116,7 +116,7 @@ pub(super) fn storage(plan: &Plan, policy: &PolicyInForce) -> Vec<Storage> {
         let holders = if is_outside {
             Vec::new()
         } else {
-            holders(plan, drives, shares_drives, apart)
+            holders(plan, kind, drives, shares_drives, apart)
         };
         (kind != StorageKind::NotTold).then(|| Storage {
             name: pool.name.clone(),
@@ -242,8 +242,28 @@ fn contents(plan: &Plan, policy: &PolicyInForce) -> (Vec<Contents>, u64) {
 /// Source: Microsoft, hardware requirements of Storage Spaces Direct: at least four capacity drives a server.
 const FEWEST_DRIVES: u32 = 4;
 
+/// Whether a host in this state serves its data.
+///
+/// In maintenance, a vSAN host contributes no storage (VMware, "Working with Maintenance Mode"), and no I/O reaches
+/// the drives of a paused server (Microsoft, "Taking a Storage Spaces Direct server offline for maintenance"). The
+/// Nutanix controller VM is assumed to be in maintenance with its host. Ceph and replication run independently of
+/// the hypervisor's maintenance mode.
+fn serves_data(kind: StorageKind, state: HostState) -> bool {
+    match state {
+        HostState::InService => true,
+        HostState::Maintenance => matches!(kind, StorageKind::Ceph | StorageKind::Replicated),
+        HostState::Offline => false,
+    }
+}
+
 /// The hosts with drives for a pool; what groups of hosts say about drives is about the first one.
-fn holders(plan: &Plan, pool: &Pool, is_first: bool, apart: FailureUnit) -> Vec<Holder> {
+fn holders(
+    plan: &Plan,
+    kind: StorageKind,
+    pool: &Pool,
+    is_first: bool,
+    apart: FailureUnit,
+) -> Vec<Holder> {
     let domains = fault_domains(plan, apart);
     let named = domains.iter().flatten().max().map_or(0, |most| most + 1);
     let groups = plan.hosts.iter();
@@ -267,7 +287,7 @@ fn holders(plan: &Plan, pool: &Pool, is_first: bool, apart: FailureUnit) -> Vec<
             drives: drives.unwrap_or(0),
             drive,
             domain: domain.unwrap_or(named + index),
-            is_up: group.state != HostState::Offline,
+            is_up: serves_data(kind, group.state),
         })
     };
     (0..).zip(each).filter_map(holder).collect()

@@ -172,7 +172,8 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
         let place = field_of(pool, "storage.protection", "pools[].protection");
         problems.push(Problem::warning(code, place, cause, action));
     };
-    match scheme_of(storage, hosts) {
+    // A two-host cluster keeps its nested resiliency while one host is absent.
+    match scheme_of(storage, hosts.max(storage.holders.len().min(3) as u32)) {
         None => tell(
             1044,
             format!(

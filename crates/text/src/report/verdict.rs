@@ -12,7 +12,7 @@ use super::levels::{
 };
 use super::quorum::{self, number};
 use super::reason::{blame, reason, refutation};
-use super::storage::{data_survive, lack};
+use super::storage::{assumed_rebuild, data_survive, lack};
 use super::words::{vm_name, without_a_host};
 use crate::assess::variants::{Count, Variant};
 use crate::assess::{Answers, Basis};
@@ -76,6 +76,7 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
             let assumed = quorum::assumed(quorum, &[], answers.cluster.failures);
             variants
                 .chain(assumed.or_else(|| quorum::lost_witness(&answers.cluster)))
+                .chain(assumed_rebuild(answers))
                 .chain(left_out::besides(answers, tolerated))
                 .collect()
         },

@@ -41,7 +41,7 @@ impl Pool {
             return true;
         }
         let drives = |unit: &&Vec<HostIndex>| {
-            let holders = self.storage.holders.iter();
+            let holders = self.storage.holders.iter().filter(|holder| holder.is_up);
             let own =
                 holders.filter(|holder| unit.contains(&holder.host) && !out.contains(&holder.host));
             own.map(|holder| holder.drives.max(1)).sum::<u32>()
@@ -57,20 +57,24 @@ impl Pool {
         })
     }
 
-    /// Whether the drives say something of their own: not where all hosts have as many.
+    /// Whether the drives can decide differently from the cluster's votes: if hosts have unequal numbers of them,
+    /// or a paused server votes while its drives are out of service.
     fn counts_drives(&self) -> bool {
         let mut holders = self.storage.holders.iter();
         let first = holders.next().map(|holder| holder.drives);
         let are_alike = holders.all(|holder| Some(holder.drives) == first)
             && self.storage.holders.len() == self.storage.hosts;
-        self.storage.kind == StorageKind::StorageSpacesDirect && !are_alike
+        self.storage.kind == StorageKind::StorageSpacesDirect
+            && (!are_alike || self.has_paused_server())
     }
 
     /// Whether the drives that are left are most of all, or half of them beside a witness.
     ///
     /// Source: Microsoft, understand cluster and pool quorum.
     pub(super) fn has_most_drives(&self, is_gone: impl Fn(HostIndex) -> bool) -> bool {
-        if !self.counts_drives() {
+        // Pausing alone does not take the pool offline.
+        let is_running = |one: &Holder| !is_gone(one.host) && (one.is_up || self.is_paused(one));
+        if !self.counts_drives() || self.storage.holders.iter().all(is_running) {
             return true;
         }
         let holders = self.storage.holders.iter();

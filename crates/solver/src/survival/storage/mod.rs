@@ -11,6 +11,7 @@
 //! A VM needs every pool that has a disk of it, so the data are as safe as the worst pool ([`mod@pool`]) that
 //! VMs need.
 
+mod absent;
 mod majority;
 mod order;
 mod pool;

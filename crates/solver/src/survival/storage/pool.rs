@@ -365,7 +365,7 @@ impl Pool {
 
     /// Before anything fails: what hosts held that are off was written anew, if that was possible;
     /// what is out for a while is missing.
-    fn begin(&self, out: &[HostIndex], place: Stands) -> State {
+    pub(super) fn begin(&self, out: &[HostIndex], place: Stands) -> State {
         let holders = self.storage.holders.iter().enumerate();
         let (up, off): (Vec<_>, Vec<_>) = holders.partition(|(_, holder)| holder.is_up);
         let positions = |all: Vec<(usize, _)>| all.into_iter().map(|(at, _)| at).collect();
@@ -473,7 +473,7 @@ impl Pool {
 
     pub(super) fn lost_space(&self, hosts: &[HostIndex]) -> u64 {
         let holders = self.storage.holders.iter();
-        let lost = holders.filter(|holder| hosts.contains(&holder.host));
+        let lost = holders.filter(|holder| holder.is_up && hosts.contains(&holder.host));
         lost.fold(0, |sum, holder| sum.saturating_add(holder.space.bytes()))
     }
 

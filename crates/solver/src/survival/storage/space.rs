@@ -73,7 +73,9 @@ impl Pool {
         let lost = units.into_iter().take(failures as usize);
         let lost: Vec<&HostIndex> = lost.flat_map(|(_, unit)| unit).collect();
         let holders = self.storage.holders.iter().enumerate();
-        let left = holders.filter(|(_, one)| one.is_up && !lost.contains(&&one.host));
+        // A paused server keeps its share of the data, but takes no part in a rebuild.
+        let has_space = |one: &Holder| one.is_up || failures == 0 && self.is_paused(one);
+        let left = holders.filter(|(_, one)| has_space(one) && !lost.contains(&&one.host));
         let left: Vec<usize> = left.map(|(at, _)| at).collect();
         let has_witness = match failures {
             0 => !self.witness().is_gone(&[]),
@@ -87,7 +89,9 @@ impl Pool {
     pub(super) fn becomes_whole(&self, state: &State) -> bool {
         let has_room = |room: DiskSpace| room >= self.storage.used;
         let (up, has_witness) = (&state.up, state.has_witness);
-        self.has_places(up, has_witness) && self.room(up, has_witness).is_none_or(has_room)
+        !self.has_paused_server()
+            && self.has_places(up, has_witness)
+            && self.room(up, has_witness).is_none_or(has_room)
     }
 
     /// Whether what is written now has room, and could become whole again after each of as many failures

@@ -2,6 +2,7 @@
 //! pieces is tried.
 
 mod four_copies;
+mod maintenance;
 mod majority;
 mod pool;
 mod space;

@@ -1,0 +1,51 @@
+//! Hosts that serve no data before anything fails, because they are offline or in maintenance.
+
+use super::pool::Pool;
+use crate::cluster::{Holder, HostIndex};
+use crate::model::StorageKind;
+
+impl Pool {
+    /// Whether this host is running, but serves no data because it is in maintenance.
+    fn is_in_maintenance(&self, holder: &Holder) -> bool {
+        !holder.is_up && self.is_any_left(|host| host == holder.host)
+    }
+
+    /// Whether this is a paused server of Storage Spaces Direct. Its copies stay on its drives until it resumes.
+    pub(super) fn is_paused(&self, holder: &Holder) -> bool {
+        self.storage.kind == StorageKind::StorageSpacesDirect && self.is_in_maintenance(holder)
+    }
+
+    /// Whether any server is paused. Nothing is rebuilt in that case.
+    pub(super) fn has_paused_server(&self) -> bool {
+        self.storage.holders.iter().any(|one| self.is_paused(one))
+    }
+
+    /// The hosts that serve no data because they are in maintenance.
+    #[doc(hidden)]
+    pub fn hosts_in_maintenance(&self) -> Vec<HostIndex> {
+        let holders = self.storage.holders.iter();
+        let absent = holders.filter(|holder| self.is_in_maintenance(holder));
+        absent.map(|holder| holder.host).collect()
+    }
+
+    /// The absent hosts whose data is assumed to have been rebuilt on the others.
+    #[doc(hidden)]
+    pub fn rebuilt_hosts(&self) -> Vec<HostIndex> {
+        if !self.heals() || !self.begin(&[], self.witness()).missing.is_empty() {
+            return Vec::new();
+        }
+        let absent = self.storage.holders.iter().filter(|holder| !holder.is_up);
+        absent.map(|holder| holder.host).collect()
+    }
+
+    /// This pool after all hosts have left maintenance.
+    #[doc(hidden)]
+    pub fn after_maintenance(&self) -> Pool {
+        let mut pool = self.clone();
+        for holder in &mut pool.storage.holders {
+            holder.is_up |= self.is_in_maintenance(holder);
+        }
+        pool.beside = self.beside.iter().map(Pool::after_maintenance).collect();
+        pool
+    }
+}
