@@ -34,6 +34,8 @@ pub(super) struct Constraints<'a> {
     by_day: VmHosts,
     /// For each anti-affinity group, the number of places that its members must occupy.
     spread: Vec<usize>,
+    /// For each anti-affinity group, how many members must stay on each CPU class; `None`: on any.
+    classes: Vec<BTreeMap<Option<u32>, usize>>,
     /// For each CPU class, one of the VMs that must stay on it, and the memory of all of them in KiB.
     by_processor: BTreeMap<u32, (VmIndex, i64)>,
 }
@@ -44,6 +46,7 @@ impl<'a> Constraints<'a> {
             cluster,
             by_day: Vec::new(),
             spread: Vec::new(),
+            classes: Vec::new(),
             by_processor: BTreeMap::new(),
         };
         let classes = cluster.hosts_in_service();
@@ -55,6 +58,7 @@ impl<'a> Constraints<'a> {
         let planned = placement::plan(cluster, cluster.failures, quick(effort));
         constraints.by_day = vm_hosts(cluster, &tested_placement(cluster, &planned).placement);
         constraints.spread = constraints.required_spread(&planned);
+        constraints.classes = constraints.members_by_processor();
         if is_mixed {
             constraints.by_processor = constraints.demand_by_processor();
         }
@@ -93,6 +97,31 @@ impl<'a> Constraints<'a> {
         demand
     }
 
+    fn members_by_processor(&self) -> Vec<BTreeMap<Option<u32>, usize>> {
+        let mut classes = vec![BTreeMap::new(); self.cluster.exclusion_groups.len()];
+        for (vm, host) in self.cluster.vms.iter().zip(&self.by_day) {
+            let host = host.filter(|_| vm.moves_running);
+            let class = host.and_then(|host| self.cluster.host(host).processor);
+            for group in vm.claim.exclusions.iter().filter(|_| vm.unit.is_some()) {
+                *classes[*group as usize].entry(class).or_default() += 1;
+            }
+        }
+        classes
+    }
+
+    /// An upper bound on the number of places that a group's members can occupy on these hosts.
+    fn most_places(&self, group: u32, on: &[HostIndex]) -> usize {
+        let each = self.classes[group as usize].iter().map(|(class, members)| {
+            let alike = on.iter().copied().filter(|host| {
+                let classes = class.zip(self.cluster.host(*host).processor);
+                classes.is_none_or(|(needed, own)| needed == own)
+            });
+            self.places(group, alike).min(*members)
+        });
+        let all = self.places(group, on.iter().copied());
+        all.min(each.sum())
+    }
+
     /// For each anti-affinity group, the host of each member.
     fn members(&self, hosts: &VmHosts) -> Vec<Vec<HostIndex>> {
         let mut members = vec![Vec::new(); self.cluster.exclusion_groups.len()];
@@ -126,7 +155,7 @@ impl<'a> Constraints<'a> {
         }
         let mut groups = (0..).zip(cluster.exclusion_groups.iter().zip(&self.spread));
         groups.find_map(|(index, (group, required))| {
-            let is_short = self.places(index, on.iter().copied()) < *required;
+            let is_short = self.most_places(index, &on) < *required;
             is_short.then(|| Obstacle::AntiAffinity(group.name.clone()))
         })
     }

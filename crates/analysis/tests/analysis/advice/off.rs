@@ -230,6 +230,20 @@ fn each_cpu_type_keeps_hosts_for_its_running_vms() {
     assert_eq!(names(&plan).len(), 5);
 }
 
+/// The group needs all three AMD hosts, although they run the least.
+#[test]
+fn an_anti_affinity_group_keeps_hosts_of_its_own_cpu_type() {
+    let mut plan = six_hosts(&[(2, 3), (2, 4), (2, 5), (8, 0), (8, 1), (8, 2)]);
+    for (at, host) in plan.hosts.iter_mut().enumerate() {
+        host.processor = Some(["Intel", "AMD"][at / 3].to_owned());
+    }
+    for vm in &mut plan.vms[..3] {
+        vm.anti_affinity = Some("etcd".to_owned());
+    }
+    plan.policy.anti_affinity_is_hard = Some(false);
+    assert_eq!(names(&plan), ["h2", "h1"]);
+}
+
 #[test]
 fn a_vm_keeps_one_of_its_possible_owners() {
     let mut plan = six_hosts(&[(8, 0), (8, 2)]);
