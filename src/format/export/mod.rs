@@ -136,8 +136,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         text,
     };
     if kind == "plan" {
-        let text = document::encode(plan);
-        return Some(file(".headroom.json", "application/json", text));
+        return Some(plan_file(plan));
     }
     if !KINDS.iter().any(|(known, _)| *known == kind) {
         return None;
@@ -194,6 +193,15 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
     })
+}
+
+/// The plan file. It needs no analysis, and exists for a plan with errors too.
+pub fn plan_file(plan: &Plan) -> Exported {
+    Exported {
+        name: file_name(&plan.name, ".headroom.json"),
+        media_type: "application/json",
+        text: document::encode(plan),
+    }
 }
 
 /// Why there is no file of a kind, in a sentence.

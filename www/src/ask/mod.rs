@@ -139,6 +139,7 @@ questions! {
     assess::Assess,
     texts::Resume,
     texts::ToDocument,
+    texts::ToPlanFile,
 }
 
 questions! {

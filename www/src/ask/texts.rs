@@ -120,11 +120,28 @@ impl Ask for ToExport {
     type Answer = Option<Exported>;
 
     fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let file = export::from_analysis(desk.analysis(), &self.0)?;
-        Some(Exported {
+        export::from_analysis(desk.analysis(), &self.0).map(Exported::from)
+    }
+}
+
+/// The plan file. The worker for quick requests writes it, so saving never waits for an analysis.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ToPlanFile;
+
+impl Ask for ToPlanFile {
+    type Answer = Exported;
+
+    fn answer(self, desk: &mut Desk, _: &mut dyn FnMut(Exported)) -> Exported {
+        export::plan_file(&desk.plan()).into()
+    }
+}
+
+impl From<export::Exported> for Exported {
+    fn from(file: export::Exported) -> Exported {
+        Exported {
             name: file.name,
             media_type: file.media_type.to_owned(),
             text: file.text,
-        })
+        }
     }
 }

@@ -8,7 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::AboutPlan;
-use crate::ask::texts::{Exported, ToExport};
+use crate::ask::texts::{Exported, ToExport, ToPlanFile};
 use crate::browser::{clipboard, files, worker};
 use crate::kit::Dialog;
 use crate::state::{Action, Notice};
@@ -69,17 +69,11 @@ pub fn Exports(props: &AboutPlan) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| {
             said.set("Working …".to_owned());
             let said = said.clone();
-            worker::ask_aside(
-                ToExport(kind.to_owned()),
-                Some(&plan),
-                move |file| match file {
-                    Some(Some(file)) => {
-                        spawn_local(async move { said.set(done(deed, file).await) })
-                    }
-                    Some(None) => said.set(NOTHING.to_owned()),
-                    None => said.set(NOT_LOADED.to_owned()),
-                },
-            );
+            request(kind, &plan, move |file| match file {
+                Some(Some(file)) => spawn_local(async move { said.set(done(deed, file).await) }),
+                Some(None) => said.set(NOTHING.to_owned()),
+                None => said.set(NOT_LOADED.to_owned()),
+            });
         });
         html! { <td><button type="button" {onclick} aria-label={format!("{words}: {title}")}>{ words }</button></td> }
     };
@@ -97,6 +91,15 @@ pub fn Exports(props: &AboutPlan) -> Html {
             <table><tbody>{ for KINDS.iter().map(row) }</tbody></table>
             <form method="dialog" class="dialog-buttons"><button>{ "Close" }</button><output>{ &*said }</output></form>
         </Dialog>
+    }
+}
+
+/// Asks a worker for a file. `then` gets `None` if the worker failed.
+fn request(kind: &str, plan: &Rc<Plan>, then: impl FnOnce(Option<Option<Exported>>) + 'static) {
+    if kind == "plan" {
+        worker::ask(ToPlanFile, Some(plan), |file| then(file.map(Some)));
+    } else {
+        worker::ask_aside(ToExport(kind.to_owned()), Some(plan), then);
     }
 }
 
@@ -126,7 +129,7 @@ pub fn save(
     let (plan, dispatch) = (plan.clone(), dispatch.clone());
     Callback::from(move |_| {
         let dispatch = dispatch.clone();
-        worker::ask_aside(ToExport(kind.to_owned()), Some(&plan), move |file| {
+        request(kind, &plan, move |file| {
             let failure = match file {
                 Some(Some(file)) if files::save(&file.name, &file.media_type, &file.text) => return,
                 Some(Some(_)) => "This browser did not save the file.",
