@@ -166,7 +166,8 @@ fn what_people_keep_has_its_shape_in_format() {
     ];
     core.retain(|(path, _)| !formats.iter().any(|folder| path.starts_with(folder)));
     let offences = lines_where(&core, |line| {
-        line.contains("serde_json") || line.contains("#[serde(")
+        (line.contains("serde_json") || line.contains("#[serde("))
+            && !line.trim_start().starts_with("//")
     });
     expect_none(
         "Only the format modules and the document and import crates shape documents",
