@@ -56,6 +56,15 @@ use crate::survival::{self, Footing, Ground, Situation, Standing, Verdict};
 use crate::validate;
 use enclose::Side;
 
+/// The effort for one of the dozens of changed plans that advice tries. A long budget would
+/// multiply the search over all placements, with all its nested searches, in each of them.
+fn per_trial(effort: Effort) -> Effort {
+    Effort {
+        joint_steps: effort.joint_steps.min(Effort::THOROUGH.joint_steps),
+        ..effort
+    }
+}
+
 /// A plan that was tried.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tried {
@@ -100,7 +109,7 @@ impl Tried {
     }
 
     fn searched(mut self, failures: u32, effort: Effort) -> Tried {
-        self.answer = placement::plan(&self.cluster, failures, effort);
+        self.answer = placement::plan(&self.cluster, failures, per_trial(effort));
         if self.answer == Answer::Undecided
             && let Some(planned) = as_it_is(&self.cluster, effort)
         {

@@ -140,8 +140,7 @@ impl Search<'_> {
                 count: 1,
             });
             self.places.push(place);
-            let patience = &mut self.patience;
-            let verdict = survival::survives_with(&next, self.failures, self.effort, patience);
+            let verdict = self.test(&next);
             let outcome = match verdict {
                 Verdict::Survives => self.place(&next),
                 Verdict::Fails => Outcome::Dead,
@@ -153,6 +152,20 @@ impl Search<'_> {
             self.places.pop();
         }
         Outcome::Dead
+    }
+
+    /// Tests the units placed so far. Each failure that it simulates repacks up to all of them, so
+    /// beyond a few units that work is charged to the search's budget too.
+    fn test(&mut self, situation: &Situation) -> Verdict {
+        let before = self.patience.tests;
+        let patience = &mut self.patience;
+        let verdict = survival::survives_with(situation, self.failures, self.effort, patience);
+        let placed = self.places.len();
+        if placed > FEW_UNITS {
+            let simulated = before - self.patience.tests;
+            self.left = self.left.saturating_sub(simulated * placed as u64 / 4);
+        }
+        verdict
     }
 
     /// Whether an earlier host is its equal, and both carry nothing.

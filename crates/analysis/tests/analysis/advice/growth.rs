@@ -2,7 +2,7 @@
 
 use headroom::advice::At;
 use headroom::advice::growth::{further_vms, grown, growth, growth_otherwise};
-use headroom::model::{PlatformId, StorageKind, Witness};
+use headroom::model::{AfterFailure, PlatformId, Priority, SearchBudget, StorageKind, Witness};
 use headroom::report::advice::advice;
 use headroom::settings::Effort;
 use headroom::units::Percent;
@@ -97,4 +97,25 @@ fn a_forecast_that_depends_on_the_witness_location_says_so() {
     plan.growth_per_month = Some(Percent::new(10));
     assert!(growth(&plan, EFFORT).unwrap().months.below.is_some());
     wording::record_advice(&advice(&plan, "growth", EFFORT).unwrap());
+}
+
+/// Each month that is tried has dozens of VMs, some of which cannot move, so it reaches the search
+/// over all placements with a repacking after each failure.
+#[test]
+fn a_long_budget_with_rearranging_ends_and_is_no_less_precise() {
+    let mut plan = plain(
+        &[400, 400, 100, 100, 50],
+        &[(3, 0), (3, 1), (20, 0), (20, 1)],
+    );
+    for vm in &mut plan.vms[..2] {
+        vm.priority = Priority::NoAutoStart;
+    }
+    plan.policy.after_failure = Some(AfterFailure::Rearrange);
+    plan.growth_per_month = Some(Percent::new(5));
+    let [usual, long] = [SearchBudget::Usual, SearchBudget::Long].map(|budget| {
+        plan.policy.search_budget = Some(budget);
+        let growth = growth(&plan, Effort::thorough(&plan)).unwrap();
+        growth.months.below.unwrap().number
+    });
+    assert!(0 < usual && usual <= long, "{usual} and {long} months");
 }
