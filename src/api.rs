@@ -123,7 +123,7 @@ fn options(sections: &[Section]) -> report::Options {
 /// use headroom::Section;
 ///
 /// let plan = headroom::read_plan(
-///     r#"{"format": "headroom-plan", "version": 1, "name": "Lab", "platform": "proxmox",
+///     r#"{"format": "headroom-plan", "version": 1, "name": "Lab", "platform": "proxmox-ve",
 ///         "hosts": [{"name": "node1", "count": 3, "memoryMib": 65536, "cores": 16}],
 ///         "vms": [{"name": "web1", "count": 8, "memoryMib": 8192, "vcpus": 2}]}"#,
 /// )?.plan;
