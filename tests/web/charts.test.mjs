@@ -5,7 +5,7 @@ import { accessibilityProblems, appStarted, launchBrowser, openPage, openView, s
 
 test('a chart is read with the keyboard, a pointer and a finger, and nothing moves', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t, { hasTouch: true }), await servePage(t));
-  await openView(page, 'Maintenance');
+  await openView(page, 'maintenance');
   const chart = page.getByRole('application', { name: /^Maintenance timeline/ });
   const figure = page.getByRole('figure').filter({ has: chart });
   const said = figure.locator('.readout');
@@ -37,7 +37,7 @@ test('a chart is read with the keyboard, a pointer and a finger, and nothing mov
 
 test('every chart has something to read, and says it in one place', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Full report');
+  await openView(page, 'report');
   await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
   const charts = page.getByRole('application').filter({ has: page.locator('[data-row]') });
   const count = await charts.count();

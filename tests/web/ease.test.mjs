@@ -67,7 +67,7 @@ test('every dialog fits a telephone, without scrolling sideways', async (t) => {
       await button('More migration settings…')();
     },
     'How is this calculated?': async () => {
-      await openView(page, 'Hosts');
+      await openView(page, 'hosts');
       await page.getByRole('button', { name: /^How is this calculated/ }).first().click();
       await page.locator('dialog').getByRole('columnheader', { name: 'Source' }).first().waitFor();
     },
@@ -145,7 +145,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   await press(page, 'Enter');
   assert.equal(await page.evaluate(() => document.activeElement.id), 'answers');
   await press(page, 'g', 'h');
-  await viewOf(page, 'Hosts').waitFor();
+  await viewOf(page, 'hosts').waitFor();
   t.diagnostic(`${await tabTo('[data-host]', 8)} steps to the hosts`);
   // All hosts are one stop: arrow keys lead from one to the next.
   await press(page, 'ArrowDown', 'Enter');
@@ -154,7 +154,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   await press(page, 'Enter');
   await page.locator('.strip').getByText(/^Simulated:/).waitFor({ state: 'detached' });
   await press(page, 'g', 'p');
-  await viewOf(page, 'Plan').waitFor();
+  await viewOf(page, 'plan').waitFor();
   await page.locator('main').focus();
   t.diagnostic(`${await tabTo('.rows input', 12)} steps to the rows`);
   await press(page, 'ArrowRight', 'ArrowRight');
@@ -191,7 +191,7 @@ test('tabs, chips, hosts, pairs and rows are one stop of the Tab key each', asyn
     const found = await stops(group);
     assert.ok(found.length > 0 && found.every((number) => number === 1), `${group}: ${found}`);
   }
-  await openView(page, 'Failures');
+  await openView(page, 'failures');
   await page.locator('.losses > div').first().waitFor();
   assert.deepEqual(await stops('.losses > div:first-child'), [1]);
   // Arrow keys lead to the last chip that lets something happen.
@@ -275,7 +275,7 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
 test('an answer that no worker gives is told of, and there as soon as one does', async (t) => {
   const context = await launchBrowser(t);
   const { page } = await openPage(context, await servePage(t));
-  await openView(page, 'Outage');
+  await openView(page, 'outage');
   await settled(page);
   // Workers have worked until now: their script is gone, as after a new version was put in its place.
   const scripts = /\/(worker|inventory)-[^/]*\.js$/;
@@ -289,7 +289,7 @@ test('an answer that no worker gives is told of, and there as soon as one does',
     await viewOf(page, view).getByText(failure).first().waitFor();
   }
   await context.unroute(scripts);
-  await openView(page, 'Maintenance');
+  await openView(page, 'maintenance');
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
   assert.equal(await page.getByText(failure).count(), 0);
 });
@@ -299,7 +299,7 @@ test('pairs of very many hosts are not looked at one by one, and that is said', 
   await openPlan(page);
   await page.locator('#host-1-hosts---count').fill('900');
   await page.locator('.strip').getByText(/of 909 hosts/).first().waitFor();
-  await openView(page, 'Failures');
-  await viewOf(page, 'Failures').getByText(/too many pairs of hosts/).waitFor();
+  await openView(page, 'failures');
+  await viewOf(page, 'failures').getByText(/too many pairs of hosts/).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -106,7 +106,7 @@ test('a shared plan is compared with the own one', async (t) => {
   await page.waitForTimeout(600);
   await page.evaluate((to) => { location.hash = to; }, hash);
   await page.getByRole('button', { name: 'Compare with my plan' }).click();
-  const dialog = viewOf(page, 'Compare');
+  const dialog = viewOf(page, 'compare');
   await dialog.getByRole('table', { name: 'Settings that differ' }).waitFor();
   const row = (head) => dialog.getByRole('row').filter({ has: page.getByRole('rowheader', { name: head, exact: true }) }).first();
   assert.match(await row('Name').innerText(), /mine\s+<b>theirs<\/b>/);

@@ -88,7 +88,7 @@ test('8,000 VMs are scrolled through, found and led to, with few elements', asyn
   await page.getByLabel('Find').last().fill('v123');
   await page.getByText('11 of 8,000').waitFor();
   // A problem leads to its input, behind a row that is not drawn.
-  await openView(page, 'Overview');
+  await openView(page, 'overview');
   await page.locator('#problems summary').click();
   await page.locator('#problems').getByRole('button', { name: 'Go to field' }).first().click();
   await page.locator('#vm-7500-vms---possibleOwners:focus').waitFor();

@@ -9,7 +9,8 @@ import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
 export const repository = fileURLToPath(new URL('../../', import.meta.url));
-export const dist = join(repository, 'dist');
+/** The site under test: `HEADROOM_DIST`, or what `cargo xtask dist` wrote. */
+export const dist = process.env.HEADROOM_DIST ?? join(repository, 'dist');
 const target = process.env.CARGO_TARGET_DIR ?? join(repository, 'target');
 
 const types = {
@@ -38,7 +39,7 @@ export async function servePage(t, { below = '/planner/' } = {}) {
     requests.push(pathname);
     const name = pathname === below ? 'index.html' : pathname.slice(below.length);
     const type = types[name.split('.').pop()];
-    const compressed = /\bbr\b/.test(request.headers['accept-encoding'] ?? '');
+    const compressed = /\bbr\b/.test(request.headers['accept-encoding'] ?? '') && existsSync(join(dist, `${name}.br`));
     try {
       if (!pathname.startsWith(below) || !/^[\w.-]+$/.test(name) || !type || served.refused?.test(name)) throw new Error('not a file of the page');
       const body = await readFile(join(dist, compressed ? `${name}.br` : name));
@@ -119,9 +120,9 @@ export async function launchBrowser(t, options = {}) {
  * Opens the page and waits until the app has replaced the loading state.
  * `problems` collects console errors and warnings, exceptions, failed requests, refusals by the
  * content-security policy (Chromium reports them as console errors) and requests that leave the origin.
- * Pass `hash` (with its `#`) to open a link.
+ * Pass `hash` (with its `#`) to open a link. The default opens the overview, and `''` is a first visit.
  */
-export async function openPage(context, served, { hash = '' } = {}) {
+export async function openPage(context, served, { hash = '#/overview' } = {}) {
   const page = await context.newPage();
   const problems = watchForProblems(context, page, served.origin);
   await page.goto(served.url + hash, { waitUntil: 'load' });
@@ -192,18 +193,81 @@ export const settled = (page) =>
     { timeout: 60_000 },
   );
 
-/** Opens the view with this title. */
-export const openView = (page, title) => page.getByRole('tab', { name: title, exact: true }).click();
+/** The section, tab and sub-view of each route. */
+export const ROUTES = {
+  overview: ['Overview'],
+  hosts: ['Failover', 'Host failures', 'Simulate'],
+  failures: ['Failover', 'Host failures', 'All combinations'],
+  outage: ['Failover', 'Host failures', 'Outage time'],
+  growth: ['Failover', 'Growth'],
+  size: ['Failover', 'Size new hosts'],
+  checks: ['Failover', 'Checks', 'All checks'],
+  storage: ['Failover', 'Checks', 'Storage'],
+  readiness: ['Failover', 'Checks', 'Readiness'],
+  rules: ['Failover', 'Checks', 'Vendor rules'],
+  calculator: ['Migration', 'Calculator'],
+  migration: ['Migration', 'All VMs'],
+  maintenance: ['Migration', 'Patch window'],
+  calibrate: ['Migration', 'Calibrate from logs'],
+  placement: ['Placement', 'Current and proposed'],
+  moves: ['Placement', 'Moves'],
+  affinity: ['Placement', 'Affinity rules'],
+  plan: ['Inventory', 'Hosts'],
+  'plan/vms': ['Inventory', 'VMs'],
+  'plan/storage': ['Inventory', 'Storage'],
+  'plan/network': ['Inventory', 'Network'],
+  'plan/policy': ['Inventory', 'Policy'],
+  'plan/notes': ['Inventory', 'Import notes'],
+  short: [],
+  report: [],
+  present: [],
+  compare: [],
+  clusters: [],
+  start: [],
+  new: [],
+};
 
-/** Opens the form of the plan. */
-export const openPlan = (page) => openView(page, 'Plan');
+/** Opens a view by the key of its route, as editing the address would. The rest of the address stays. */
+export async function openView(page, key) {
+  if (!ROUTES[key]) throw new Error(`There is no route “${key}”.`);
+  await page.evaluate((key) => {
+    const parts = location.hash.slice(1).split('&').filter(Boolean);
+    const at = parts.findIndex((part) => part.startsWith('/'));
+    const failed = parts.filter((part) => part.startsWith('failed='));
+    const before = (at < 0 ? parts : parts.slice(0, at)).filter((part) => !failed.includes(part));
+    location.hash = [...before, `/${key}`, ...failed].join('&');
+  }, key);
+  await viewOf(page, key).waitFor({ state: 'attached' });
+}
+
+/** Opens the Hosts tab of the inventory. */
+export const openPlan = (page) => openView(page, 'plan');
+
+/** Chooses an item of the cluster menu. */
+export async function chooseFromMenu(page, name) {
+  await page.locator('.menu > summary').click();
+  await page.locator('.menu').getByRole('button', { name, exact: true }).click();
+}
+
+/** The status and the headline, which the overview's header and the top bar of other views contain. */
+export const verdictOf = (page) => page.locator('output.verdict');
+
+/** Counts the steps of a journey. One step is one click, one selection, one file or one field filled in. */
+export function journey() {
+  const counter = { steps: 0 };
+  const step = (method) => (locator, ...values) => {
+    counter.steps += 1;
+    return locator[method](...values);
+  };
+  return Object.assign(counter, { click: step('click'), fill: step('fill'), select: step('selectOption'), upload: step('setInputFiles') });
+}
 
 /** A part of the view that is shown, by its heading. */
 export const partOf = (page, title) =>
   page.locator('main section').filter({ has: page.getByRole('heading', { name: title, exact: true }) }).last();
 
-/** The view with this title, as long as it is shown. */
-export const viewOf = (page, title) => page.getByRole('tabpanel', { name: title, exact: true });
+/** The view of this route, as long as it is shown. */
+export const viewOf = (page, key) => page.locator(`#view.is-${key.replace('/', '-')}`);
 
 /** Opens these details and waits for what is in them: the page draws it when it is asked for. */
 export async function openDetails(details) {

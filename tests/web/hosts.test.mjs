@@ -9,7 +9,7 @@ const vmsOf = (page, host) => page.locator(`[data-host="${host}"] .hidden`).inne
 
 test('the VM that the mouse points at is named, with its memory', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Hosts');
+  await openView(page, 'hosts');
   const bar = await page.locator('[data-host="1"] > svg').boundingBox();
   const named = async (at) => {
     await page.mouse.move(bar.x + at, bar.y + 8);
@@ -26,7 +26,7 @@ test('the VM that the mouse points at is named, with its memory', async (t) => {
 
 test('a VM is dragged to another host, and moved and pinned with the keyboard', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Hosts');
+  await openView(page, 'hosts');
   const before = await vmsOf(page, 1);
 
   const from = await page.locator('[data-host="1"] > svg').boundingBox();

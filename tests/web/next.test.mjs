@@ -13,7 +13,7 @@ const enter = async (page, label, text) => {
 test('advice is given when it is asked for, with its proofs', async (t) => {
   const served = await servePage(t);
   const { page, problems } = await openPage(await launchBrowser(t), served);
-  await openView(page, 'Growth');
+  await openView(page, 'growth');
   const hosts = partOf(page, 'Hosts to buy');
   await hosts.getByText('All VMs fit on the existing hosts while tolerating 1 host failure').waitFor();
   await hosts.getByRole('rowheader', { name: /^Single host/ }).waitFor();
@@ -34,7 +34,7 @@ test('growth is a topic when it is entered, and follows the plan', async (t) => 
   await page.getByRole('tab', { name: 'Overview' }).focus();
   for (let at = 0; at < 9; at += 1) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await viewOf(page, 'Growth').waitFor();
+  await viewOf(page, 'growth').waitFor();
   assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
   await enter(page, 'Monthly growth', '2');
   await page.getByText(/At 2% growth a month, capacity lasts \d+ months?/).waitFor();
@@ -47,7 +47,7 @@ test('growth is a topic when it is entered, and follows the plan', async (t) => 
 test('advice reads well on narrow screens and in the dark', async (t) => {
   const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
   const { page, problems } = await openPage(context, await servePage(t));
-  await openView(page, 'Growth');
+  await openView(page, 'growth');
   await partOf(page, 'Hosts to buy').getByRole('rowheader', { name: /^Single host/ }).waitFor();
   await partOf(page, 'Headroom for two VM sizes').getByRole('application', { name: /\(vertical\) and of/ }).waitFor();
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -61,26 +61,26 @@ test('each view has an address, and Back leads from view to view without undoing
   const context = await launchBrowser(t);
   const { page, problems } = await openPage(context, served);
   const hash = () => page.evaluate(() => location.hash);
-  await openView(page, 'Outage');
-  await viewOf(page, 'Outage').getByText(/take a VM down for/).first().waitFor({ timeout: 30_000 });
+  await openView(page, 'outage');
+  await viewOf(page, 'outage').getByText(/take a VM down for/).first().waitFor({ timeout: 30_000 });
   assert.equal(await hash(), '#/outage');
-  await openView(page, 'Growth');
+  await openView(page, 'growth');
   await page.getByLabel('Plan name').fill('Renamed');
   await page.goBack();
-  await viewOf(page, 'Outage').waitFor();
+  await viewOf(page, 'outage').waitFor();
   await page.goBack();
-  await viewOf(page, 'Overview').waitFor();
+  await viewOf(page, 'overview').waitFor();
   assert.equal(await hash(), '');
   assert.equal(await page.getByLabel('Plan name').inputValue(), 'Renamed');
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;
-  await viewOf(other, 'Outage').getByText(/In the worst host failure/).first().waitFor({ timeout: 30_000 });
+  await viewOf(other, 'outage').getByText(/In the worst host failure/).first().waitFor({ timeout: 30_000 });
   await other.getByText(/Simulated: .*hv10 \+ hv11/).waitFor();
   // Letters lead to views as well.
   await page.locator('main').focus();
   await page.keyboard.press('g');
   await page.keyboard.press('m');
-  await viewOf(page, 'Migration').waitFor();
+  await viewOf(page, 'migration').waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -99,15 +99,15 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   });
   const { page, problems } = await openPage(context, await servePage(t));
   const machine = await context.newCDPSession(page);
-  await openView(page, 'Outage');
+  await openView(page, 'outage');
   await page.waitForFunction(() => location.hash === '#/outage');
-  await openView(page, 'Growth');
+  await openView(page, 'growth');
   await page.waitForFunction(() => location.hash === '#/growth');
   await machine.send('Emulation.setCPUThrottlingRate', { rate: 8 });
   await page.goBack();
-  await viewOf(page, 'Outage').waitFor();
+  await viewOf(page, 'outage').waitFor();
   await page.goBack();
-  await viewOf(page, 'Overview').waitFor();
+  await viewOf(page, 'overview').waitFor();
   assert.equal(await page.evaluate(() => location.hash), '');
   assert.deepEqual(problems, []);
 });
@@ -117,7 +117,7 @@ test('hosts that are failed are said in the verdict, which keeps its height', as
   const { page, problems } = await openPage(context, await servePage(t));
   const verdict = page.getByRole('region', { name: 'Verdict' });
   const before = await verdict.boundingBox();
-  await openView(page, 'Hosts');
+  await openView(page, 'hosts');
   await page.getByRole('button', { name: /^hv10/ }).click();
   await page.getByRole('button', { name: /^hv11/ }).click();
   await verdict.getByText(/Simulated: 7 of \d+ VMs from hv10 \+ hv11 cannot restart/).waitFor();
@@ -140,7 +140,7 @@ test('hosts that are failed are said in the verdict, which keeps its height', as
 
 test('the matrix reads the loss of each two hosts, by mouse and by keyboard', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Failures');
+  await openView(page, 'failures');
   const matrix = page.getByRole('application', { name: /^Single and double host failures/ });
   await matrix.focus();
   for (let at = 0; at < 9; at += 1) await page.keyboard.press('ArrowDown');

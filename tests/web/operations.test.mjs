@@ -22,9 +22,9 @@ test('a night, a dead host and a year are told with a picture and its figures', 
 test('the pictures of operations fit on narrow screens and in the dark', async (t) => {
   const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
   const { page, problems } = await openPage(context, await servePage(t));
-  await openView(page, 'Maintenance');
+  await openView(page, 'maintenance');
   await page.getByText(/Patching \d+ hosts/).first().waitFor({ timeout: 30_000 });
-  await openView(page, 'Outage');
+  await openView(page, 'outage');
   await page.getByText(/In the worst host failure/).first().waitFor({ timeout: 30_000 });
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(width <= 360, `${width} pixels wide`);

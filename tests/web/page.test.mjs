@@ -128,7 +128,7 @@ test('losses that are too many for the page are counted in the background', asyn
   const levels = page.locator('.levels');
   await openPlan(page);
   await hosts.fill('28');
-  await openView(page, 'Failures');
+  await openView(page, 'failures');
   await page.getByText('Worst case for each number of failures').click();
   await page.getByRole('cell', { name: '7,770/7,770' }).waitFor();
   assert.match(await levels.innerText(), /100%/);
@@ -136,7 +136,7 @@ test('losses that are too many for the page are counted in the background', asyn
   // Another plan: the worker begins anew.
   await openPlan(page);
   await hosts.fill('24');
-  await openView(page, 'Failures');
+  await openView(page, 'failures');
   await page.getByText('Worst case for each number of failures').click();
   await page.getByRole('cell', { name: '5,456/5,456' }).waitFor();
   assert.deepEqual(problems, []);
@@ -144,7 +144,7 @@ test('losses that are too many for the page are counted in the background', asyn
 
 test('the placement is saved as a list', async (t) => {
   const { page } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Placement');
+  await openView(page, 'placement');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download as CSV' }).click(),

@@ -40,7 +40,7 @@ test('the example says whether it is safe, and what is the next worse truth', as
 
 test('a host that is clicked fails, and its VMs restart elsewhere', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Hosts');
+  await openView(page, 'hosts');
   const host = cluster(page).getByRole('button', { name: /^hv10/ });
   await host.click();
   await page.getByText(/All \d+ VMs from hv10 restart on \d+ other hosts/).first().waitFor();
@@ -82,7 +82,7 @@ test('each headline number opens to its derivation', async (t) => {
 
 test('what headroom is asked about can be entered, and reset', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Growth');
+  await openView(page, 'growth');
   const asked = page.locator('#headroom form');
   const enter = async (label, text) => {
     await asked.getByLabel(label).fill(text);
@@ -111,7 +111,7 @@ test('what headroom is asked about can be entered, and reset', async (t) => {
 
 test('the placement of Headroom can be adopted, and that can be undone', async (t) => {
   const { page } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Placement');
+  await openView(page, 'placement');
   await page.getByText('Based on the proposed placement').first().waitFor();
   await page.getByRole('button', { name: 'Adopt this placement' }).first().click();
   await page.getByText('Based on the current placement').first().waitFor();

@@ -34,7 +34,7 @@ async function verdicts(page) {
 test('one cluster survives zero, one or two failures, depending on whom one asks', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openExample(page);
-  await openView(page, 'Rules');
+  await openView(page, 'rules');
   await answered(page, 'Proved: the cluster survives the failure of any 2 hosts');
   const two = await verdicts(page);
   assert.equal(two['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
@@ -66,7 +66,7 @@ test('one cluster survives zero, one or two failures, depending on whom one asks
 test('a click says why, step by step', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openExample(page);
-  await openView(page, 'Rules');
+  await openView(page, 'rules');
   await answered(page, 'Proved: the cluster survives the failure of any 2 hosts');
   const row = topic(page).locator('tr', { has: page.getByText('vSphere HA slots', { exact: true }) }).first();
   const why = row.locator('xpath=following-sibling::tr[1]');
@@ -84,7 +84,7 @@ test('the comparison reads well on narrow screens and in the dark', async (t) =>
   const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
   const { page, problems } = await openPage(context, await servePage(t));
   await openExample(page);
-  await openView(page, 'Rules');
+  await openView(page, 'rules');
   await answered(page, 'Proved: the cluster survives the failure of any 2 hosts');
   await openDetails(topic(page).locator('details', { has: page.getByText('Why it is too strict') }).first());
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -95,7 +95,7 @@ test('the comparison reads well on narrow screens and in the dark', async (t) =>
 
 test('another platform is shown beside the present one, with the facts that make the difference', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'Rules');
+  await openView(page, 'rules');
   const platforms = partOf(page, 'Other platforms');
   await platforms.getByText(/platforms other than Hyper-V, Windows Server 2022, /).waitFor();
   const row = (name) => platforms.locator('tr', { has: page.getByRole('rowheader', { name, exact: true }) });

@@ -28,7 +28,7 @@ test('the development build imports a workbook and shows its verdict and a furth
   await page.locator('input[type=file]').setInputFiles([workbook]);
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText(/of 3 hosts/).first().waitFor();
-  await openView(page, 'Maintenance');
+  await openView(page, 'maintenance');
   await settled(page);
   await page.locator('main table').first().waitFor();
   assert.deepEqual(problems, []);

@@ -78,14 +78,14 @@ test('a part of the module that does not arrive is told of where it is missed, a
   const { page } = await openPage(await launchBrowser(t), served);
   const failure = 'The calculation failed. Reload the page.';
   await page.getByRole('group', { name: 'Next steps' }).getByText(failure).waitFor();
-  await openView(page, 'Maintenance');
-  await viewOf(page, 'Maintenance').getByText(failure).waitFor();
+  await openView(page, 'maintenance');
+  await viewOf(page, 'maintenance').getByText(failure).waitFor();
   // Verdicts need none of the parts, and plans are kept without them.
   await page.getByLabel('Plan name').fill('Without parts');
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without parts'));
   served.refused = null;
-  await openView(page, 'Overview');
-  await openView(page, 'Maintenance');
+  await openView(page, 'overview');
+  await openView(page, 'maintenance');
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
 });
 
@@ -126,7 +126,7 @@ test('after the first visit the page opens without a connection, and a new versi
   await page.waitForFunction(() => document.documentElement.dataset.started !== undefined);
   await page.getByLabel('Plan name').fill('Without a connection');
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without a connection'));
-  await openView(page, 'Maintenance');
+  await openView(page, 'maintenance');
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
   await page.evaluate(() => dispatchEvent(new Event('new-version')));
   await page.getByText('A new version of Headroom is available.').waitFor();

@@ -59,7 +59,7 @@ for (const width of [1440, 390]) {
       await page.keyboard.type(text, { delay: 60 });
     });
     await typed('the name', page.getByLabel('Plan name'), 'Mine');
-    await openView(page, 'Hosts');
+    await openView(page, 'hosts');
     for (const [turn, number] of [10, 11, 10, 11].entries()) {
       const host = page.locator(`[data-host="${number}"]`);
       await still(`click ${turn + 1} on a host`, host, () => host.click());

@@ -4,7 +4,9 @@ use web_sys::MouseEvent;
 use yew::prelude::*;
 
 use crate::browser::page::focus_soon;
-use crate::state::{Action, Field, Look, Model};
+use crate::kit::{Icon, empty_state, sends};
+use crate::plan::Target;
+use crate::state::{Action, Field, Model};
 
 /// What views show, and what they can do.
 #[derive(Clone, Copy)]
@@ -39,20 +41,27 @@ pub enum Opened {
 impl Page<'_> {
     /// Opens a view.
     pub fn go<E: 'static>(self, view: &'static str) -> Callback<E> {
-        let (dispatch, failed) = (self.dispatch.clone(), self.model.look.failed.clone());
-        Callback::from(move |_| {
-            let (view, failed) = (view.to_owned(), failed.clone());
-            dispatch.emit(Action::Look(Look { view, failed }));
-        })
+        sends(self.dispatch, Action::Look(self.model.look.with_view(view)))
     }
 
-    /// What stands in the place of answers.
+    /// What a view shows when the plan has no results.
     pub fn without_answers(self) -> Html {
         if self.model.is_unanswered() {
-            return Html::default();
+            return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
         }
-        let way = self.link("plan", html! { "Enter hosts and VMs, and fix any errors" });
-        html! { <p>{ "There are no results yet. " }{ way }{ "." }</p> }
+        let open = html! { <a class="button" href="#/plan" onclick={self.on_link("plan")}>{ "Open the inventory" }</a> };
+        let text = "Enter hosts and VMs, and fix any errors.";
+        empty_state(Icon::Servers, "No results yet", text, open)
+    }
+
+    /// A link to a field or a view.
+    pub fn link_to(self, target: Target, text: &'static str) -> Html {
+        match target {
+            Target::View(view) => self.link(view, html! { text }),
+            Target::Field(field) => {
+                html! { <button type="button" class="plain" onclick={self.to_input(field)}>{ text }</button> }
+            }
+        }
     }
 
     /// Leads to an input of the plan.

@@ -28,7 +28,7 @@ pub fn build() -> Outcome<Files> {
     cargo.args(["build", "--package", "headroom-www", "--bins"]);
     process::run(cargo.args(["--features", "unsplit", "--target", WASM]))?;
 
-    let mut sources = page::static_files(&crate::root().join("www"))?;
+    let mut sources = page::sources()?;
     sources.extend(SCRIPTS.map(|(name, text)| (name.to_owned(), text.into())));
     if let Some(document) = sources.get_mut("index.html") {
         // The document must not wait for the prerendered view.

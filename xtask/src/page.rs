@@ -31,7 +31,7 @@ pub const MODULES: [Module; 2] = [
 
 /// Builds the release page: every file as it is to be served.
 pub fn build() -> Outcome<Files> {
-    let mut sources = static_files(&crate::root().join("www"))?;
+    let mut sources = sources()?;
     if let Some(document) = sources.get_mut("index.html") {
         *document = with_first_view(document)?.into_bytes();
     }
@@ -42,6 +42,16 @@ pub fn build() -> Outcome<Files> {
         sources.extend(bindings.later);
     }
     assemble(sources)
+}
+
+/// The static files of `www/`, with the files of `www/styles/` appended to `styles.css`.
+pub fn sources() -> Outcome<Files> {
+    let folder = crate::root().join("www");
+    let mut files = static_files(&folder)?;
+    let styles = static_files(&folder.join("styles"))?;
+    let sheet = files.entry("styles.css".to_owned()).or_default();
+    sheet.extend(styles.into_values().flatten());
+    Ok(files)
 }
 
 /// Turns the static files and the modules into the site as it is served.

@@ -3,6 +3,7 @@
 //! [`KINDS`] lists the kinds, and `docs/export.md` describes them. Every export is text, and the same
 //! plan gives the same text everywhere. Names in a plan are untrusted, so each format escapes them.
 
+mod change;
 pub mod commands;
 mod csv;
 mod fleet;
@@ -11,6 +12,7 @@ mod steps;
 pub(crate) mod svg;
 pub(crate) mod writer;
 
+pub use change::{moves_between, preferences_between};
 use csv::schedule_csv;
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};
@@ -174,11 +176,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
                 _ => steps::fewest(plan, answers, analysis.moves()?),
             };
             let suffix = format!("-{kind}.{}", commands::ending(plan.platform));
-            let text = match plan.foreign_manager() {
-                Some(manager) => script.list(manager),
-                None => script.script(plan.platform_facts().move_tool),
-            };
-            file(&suffix, TEXT, text)
+            file(&suffix, TEXT, script.text_for(plan))
         }
         "restart-preferences" => {
             let text = commands::preferences::script(&analysis)?;

@@ -58,6 +58,16 @@ pub(super) fn fewest(plan: &Plan, answers: &Answers, advice: &Advice) -> Runbook
     script
 }
 
+/// The moves of a proposed change.
+pub(super) fn proposed(plan: &Plan, answers: &Answers, moves: &Moves) -> Runbook {
+    let purpose = "These are the moves of a proposed change.".to_owned();
+    let mut script = about(plan, [purpose].into_iter());
+    let stops = report::moves::by_way_of(&answers.cluster, moves);
+    script.remarks.extend(stops);
+    script.tasks = ordered_tasks(plan, answers, moves);
+    script
+}
+
 fn about(plan: &Plan, sentences: impl Iterator<Item = String>) -> Runbook {
     let title = format!("Headroom, plan: {}", report::title(plan));
     Runbook {

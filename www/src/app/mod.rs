@@ -6,11 +6,12 @@
 //! | [`answering`] | Schedules the assessment of each plan |
 //! | [`judging`] | Assesses the clusters of an inventory |
 //! | [`keep`] | Saves the plan to local storage or the URL |
-//! | [`top`], [`notices`] | The top bar and notifications |
+//! | [`navigation`], [`top`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
 mod answering;
 mod judging;
 mod keep;
+mod navigation;
 mod notices;
 mod opening;
 mod top;
@@ -27,8 +28,8 @@ use crate::kit::chart::patterns;
 use crate::kit::how::About;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
-use crate::state::{self, Action, Look, Notice, Offer, Start};
-use crate::views;
+use crate::state::{self, Action, Notice, Offer, Start};
+use crate::views::routes::{self, ROUTES};
 
 /// Reads what the page begins with, and then shows it in the place of what was drawn by the build.
 pub fn start() {
@@ -66,8 +67,11 @@ pub fn App(props: &AppProps) -> Html {
     judging::use_judging(&model, &dispatch);
     notices::use_passing(&model.notices, &dispatch);
     use_effect_with(model.look.clone(), address::show);
-    use_effect_with(model.look.view.clone(), |_| page::show_tab());
-    use_effect_with(model.plan().name.clone(), |name| page::set_title(name));
+    use_effect_with(routes::current(&model).key, |_| page::show_view());
+    let name = model.has_cluster().then(|| model.plan().name.clone());
+    use_effect_with(name, |name| {
+        page::set_title(name.as_deref().unwrap_or_default())
+    });
     let opened = use_state(|| None::<Opened>);
     {
         let (dispatch, opened) = (dispatch.clone(), opened.setter());
@@ -108,9 +112,8 @@ pub fn App(props: &AppProps) -> Html {
             <div class="frame">
                 { patterns() }
                 { top::bar(shown) }
-                { views::strip::strip(shown) }
-                { views::rail(shown) }
-                <main id="answers" tabindex="-1">{ views::current(shown) }</main>
+                { navigation::sidebar(shown) }
+                <main id="answers" tabindex="-1">{ navigation::view(shown) }</main>
                 { notices::notices(shown) }
             </div>
             // Elements of their own: what opens must not take the place of what is below it.
@@ -137,11 +140,8 @@ fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
         Gesture::Dropped(files) => open_files(&files, dispatch),
         Gesture::Pasted(text) => dispatch.emit(Action::open_text(&text, "the pasted text")),
         Gesture::Go(letter) => {
-            if let Some(view) = views::with_letter(letter) {
-                dispatch.emit(Action::Look(Look {
-                    view: view.to_owned(),
-                    ..address::look()
-                }));
+            if let Some(route) = ROUTES.iter().find(|route| route.letter == Some(letter)) {
+                dispatch.emit(Action::Look(address::look().with_view(route.key)));
             }
         }
         Gesture::NewVersion => {

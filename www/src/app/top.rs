@@ -1,64 +1,74 @@
-//! The top bar: product name, plan name and plan actions.
+//! The top bar: the cluster menu, the status, and the actions on the open plan.
 
-use headroom::report::title;
+use headroom::base::words::{counted, vms};
+use headroom::model::{Plan, StorageKind};
+use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
 use crate::browser::page;
-use crate::browser::theme::Theme;
-use crate::kit::sends;
+use crate::kit::{Icon, sends};
 use crate::page::{Opened, Page};
-use crate::plan::inputs::Inputs;
 use crate::plan::menu::PlanMenu;
-use crate::plan::platform::PlatformChoice;
-use crate::state::{Action, Field};
+use crate::state::{Action, Model};
+use crate::views::routes::{self, Section};
+use crate::views::verdict;
+
+/// The name of the open cluster.
+pub fn cluster_name(model: &Model) -> String {
+    match model.plan().name.trim() {
+        "" => "Unnamed cluster".to_owned(),
+        name => name.to_owned(),
+    }
+}
 
 /// The bar.
 pub fn bar(page: Page<'_>) -> Html {
     let (model, dispatch) = (page.model, page.dispatch);
-    let inputs = Inputs::of(page);
+    let section = routes::current(model).section;
+    let is_about_cluster =
+        model.has_cluster() && !matches!(section, Section::Fleet | Section::Start);
+    let name = if is_about_cluster {
+        cluster_name(model)
+    } else {
+        "Menu".to_owned()
+    };
     html! {
         <header class="top">
-            <button type="button" class="skip" onclick={|_| { page::focus("answers"); }}>{ "Skip to the results" }</button>
-            <h1>{ "Headroom" }</h1>
-            <p class="printed">{ title(model.plan()) }</p>
-            <div class="identity">
-                { inputs.input(Field::Name, true) }
-                <PlatformChoice platform={model.plan().platform} dispatch={dispatch.clone()} />
-            </div>
-            <div class="actions" role="group" aria-label="Actions">
-                <PlanMenu plan={model.plan().clone()} dispatch={dispatch.clone()} open={page.open.clone()} />
-                <button type="button" onclick={sends(dispatch, Action::Undo)} disabled={!model.can_undo()}
-                    title="Undo (Ctrl+Z)" aria-label="Undo">{ "↶" }</button>
-                <button type="button" onclick={sends(dispatch, Action::Redo)} disabled={!model.can_redo()}
-                    title="Redo (Ctrl+Shift+Z)" aria-label="Redo">{ "↷" }</button>
-                <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export" }</button>
-                <ThemeButton />
-                <button type="button" onclick={sends(page.open, Opened::Keys)} title="Keyboard shortcuts (?)" aria-label="Keyboard shortcuts">{ "?" }</button>
-                <button type="button" class="primary" onclick={sends(page.open, Opened::Share)}>{ "Share" }</button>
-            </div>
+            <button type="button" class="skip" onclick={|_| { page::focus("answers"); }}>{ "Skip to the content" }</button>
+            if model.clusters.is_some() && section != Section::Fleet {
+                <a class="up" href="#/clusters" onclick={page.on_link("clusters")} aria-label="All clusters">
+                    { Icon::Clusters.html() }<span>{ "All clusters" }</span>{ Icon::Chevron.html() }
+                </a>
+            }
+            <PlanMenu {name} plan={is_about_cluster.then(|| model.plan().clone())} look={model.look.clone()}
+                history={(model.can_undo(), model.can_redo())} dispatch={dispatch.clone()} open={page.open.clone()} />
+            if is_about_cluster {
+                if section != Section::Overview {
+                    { verdict::in_top_bar(page) }
+                }
+                <p class="summary soft">{ describe(model.plan()) }</p>
+                <div class="actions" role="group" aria-label="Actions">
+                    <button type="button" class="quiet desktop-only" onclick={sends(dispatch, Action::Undo)} disabled={!model.can_undo()}
+                        title="Undo (Ctrl+Z)" aria-label="Undo">{ Icon::Undo.html() }</button>
+                    <button type="button" class="quiet desktop-only" onclick={sends(dispatch, Action::Redo)} disabled={!model.can_redo()}
+                        title="Redo (Ctrl+Shift+Z)" aria-label="Redo">{ Icon::Redo.html() }</button>
+                    <a class="button" href="#/short" onclick={page.on_link("short")}>{ Icon::Report.html() }<span>{ "Report" }</span></a>
+                    <button type="button" onclick={sends(page.open, Opened::Share)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>
+                </div>
+            }
         </header>
     }
 }
 
-/// The button that goes through the colours.
-#[component]
-fn ThemeButton() -> Html {
-    let theme = use_state(|| Theme::Auto);
-    {
-        // The build draws the first view, where nothing is kept.
-        let theme = theme.setter();
-        use_effect_with((), move |()| theme.set(Theme::kept()));
-    }
-    let onclick = {
-        let theme = theme.clone();
-        Callback::from(move |_: MouseEvent| {
-            let next = theme.next();
-            next.apply();
-            theme.set(next);
-        })
-    };
-    let label = format!("Theme: {}", theme.name());
-    html! {
-        <button type="button" {onclick} title={label.clone()} aria-label={label}>{ theme.sign() }</button>
-    }
+/// The platform, the storage type and the size of a cluster.
+fn describe(plan: &Plan) -> String {
+    let storage = plan.storage_kind();
+    let storage = (storage != StorageKind::NotTold).then(|| storage.word().label.to_owned());
+    let parts = [
+        Some(plan.platform.facts().name.to_owned()),
+        storage,
+        Some(counted(plan.host_count(), "host", "hosts")),
+        Some(vms(plan.vm_count())),
+    ];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }

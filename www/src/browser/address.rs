@@ -2,7 +2,8 @@
 //!
 //! `#PLAN&/outage&failed=10,11` shows the Outage view of the linked plan with the tenth and
 //! eleventh hosts down. Every part is optional. Views therefore survive a reload, appear in links
-//! and work with the Back button.
+//! and work with the Back button. A calculator adds its inputs after its view, as in
+//! `#/calculator&memory=64`.
 
 use std::cell::RefCell;
 
@@ -29,11 +30,17 @@ impl Address {
     fn parse(fragment: &str) -> Address {
         let mut address = Address::default();
         for part in fragment.split('&').filter(|part| !part.is_empty()) {
+            let has_view = !address.look.view.is_empty();
             if let Some(view) = part.strip_prefix('/') {
                 address.look.view = view.to_owned();
             } else if let Some(hosts) = part.strip_prefix("failed=") {
                 let hosts = hosts.split(',').filter_map(|host| host.parse().ok());
                 address.look.failed = hosts.collect();
+            } else if let Some((name, value)) = part.split_once('=').filter(|_| has_view) {
+                address
+                    .look
+                    .params
+                    .push((name.to_owned(), value.to_owned()));
             } else {
                 address.plan.get_or_insert_with(|| part.to_owned());
             }
@@ -43,12 +50,17 @@ impl Address {
 
     /// What stands after `#`; empty: nothing does.
     fn fragment(&self) -> String {
-        let Look { view, failed } = &self.look;
+        let Look {
+            view,
+            failed,
+            params,
+        } = &self.look;
         let failed: Vec<String> = failed.iter().map(u32::to_string).collect();
         let view = (!view.is_empty()).then(|| format!("/{view}"));
         let failed = (!failed.is_empty()).then(|| format!("failed={}", failed.join(",")));
-        let parts = [self.plan.clone(), view, failed];
-        parts.into_iter().flatten().collect::<Vec<_>>().join("&")
+        let params = params.iter().map(|(name, value)| format!("{name}={value}"));
+        let parts = [self.plan.clone(), view, failed].into_iter().flatten();
+        parts.chain(params).collect::<Vec<_>>().join("&")
     }
 
     fn present() -> Address {
@@ -165,6 +177,7 @@ mod tests {
             "/night",
             "failed=10,11",
             "1eJx-_a&/night&failed=3",
+            "/calculator&memory=64&link=25",
         ] {
             assert_eq!(Address::parse(text).fragment(), text);
         }

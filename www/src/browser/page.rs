@@ -24,12 +24,24 @@ pub fn begin() -> Option<Element> {
     Some(app)
 }
 
-/// Has the tab of the view that is looked at in sight, where there is no room for all of them.
-pub fn show_tab() {
-    let tab = document().and_then(|document| document.query_selector("[aria-selected=true]").ok());
-    let tab = tab
+/// Scrolls to the top of a view that was just opened, and its tab into sight.
+pub fn show_view() {
+    let Some(document) = document() else {
+        return;
+    };
+    let scrolled = [
+        document.document_element(),
+        document.get_element_by_id("answers"),
+    ];
+    scrolled
+        .iter()
         .flatten()
-        .and_then(|tab| tab.dyn_into::<HtmlElement>().ok());
+        .for_each(|element| element.set_scroll_top(0));
+    let tab = document
+        .query_selector(".tabs [aria-current]")
+        .ok()
+        .flatten();
+    let tab = tab.and_then(|tab| tab.dyn_into::<HtmlElement>().ok());
     if let Some((tab, list)) = tab.and_then(|tab| Some((tab.clone(), tab.parent_element()?))) {
         let middle = tab.offset_left() + tab.offset_width() / 2;
         list.set_scroll_left(middle - list.client_width() / 2);

@@ -43,15 +43,6 @@ impl Theme {
         }
     }
 
-    /// Its sign.
-    pub fn sign(self) -> &'static str {
-        match self {
-            Theme::Auto => "◐",
-            Theme::Light => "☀",
-            Theme::Dark => "☾",
-        }
-    }
-
     /// Colours the page, and keeps the choice. `main.js` does the same before the app starts.
     pub fn apply(self) {
         let key = match self {

@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use crate::kit::Dialog;
-use crate::views::letters;
+use crate::views::routes::ROUTES;
 
 const OTHERS: [(&str, &str); 14] = [
     ("Ctrl+Z", "Undo"),
     ("Ctrl+Shift+Z", "Redo"),
     ("Ctrl+V", "Import the clipboard"),
-    ("Arrow keys", "Move between views or hosts"),
+    ("Arrow keys", "Move between sections, tabs or hosts"),
     ("F or Enter", "Fail or restore the selected host"),
     ("M", "Move a VM of the selected host with the arrow keys"),
     ("P", "Pin the VM being moved to that host"),
@@ -27,11 +27,17 @@ const OTHERS: [(&str, &str); 14] = [
 
 /// The list of keys.
 pub fn keys(on_close: Callback<()>) -> Html {
-    let views =
-        letters().map(|(letter, title)| (format!("G, then {}", letter.to_uppercase()), title));
-    let others = OTHERS.iter().map(|(key, does)| ((*key).to_owned(), *does));
-    let row = |(key, does): (String, &str)| {
-        html! { <tr><th scope="row"><kbd>{ key }</kbd></th><td>{ does.to_owned() }</td></tr> }
+    let views = ROUTES.iter().filter_map(|route| {
+        let mut place = vec![route.section.entry().0, route.tab, route.title];
+        place.dedup();
+        let keys = format!("G, then {}", route.letter?.to_uppercase());
+        Some((keys, place.join(" › ")))
+    });
+    let others = OTHERS
+        .iter()
+        .map(|(key, does)| ((*key).to_owned(), (*does).to_owned()));
+    let row = |(key, does): (String, String)| {
+        html! { <tr><th scope="row"><kbd>{ key }</kbd></th><td>{ does }</td></tr> }
     };
     html! {
         <Dialog title="Keyboard shortcuts" {on_close}>

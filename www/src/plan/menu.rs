@@ -1,4 +1,4 @@
-//! The Plan menu: open, save, copy and create.
+//! The cluster menu: open, save, compare and create plans, and the app's own settings.
 
 use std::rc::Rc;
 
@@ -9,28 +9,32 @@ use web_sys::{FileList, HtmlDetailsElement, HtmlElement, HtmlInputElement, Node}
 use yew::prelude::*;
 
 use crate::browser::page::pick_files;
+use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
-use crate::kit::sends;
+use crate::kit::{Icon, sends};
 use crate::page::Opened;
-use crate::state::{Action, example};
+use crate::state::{Action, Look, example};
 
-/// What the menu is about.
+/// The content of the menu.
 #[derive(Properties)]
 pub struct PlanMenuProps {
-    /// The plan.
-    pub plan: Rc<Plan>,
-    /// What a user does.
+    /// The label of the menu.
+    pub name: AttrValue,
+    /// The open plan, if the view is about one.
+    pub plan: Option<Rc<Plan>>,
+    pub look: Look,
+    /// Whether there is a step to undo, and one to redo.
+    pub history: (bool, bool),
     pub dispatch: Callback<Action>,
     /// Opens a dialog.
     pub open: Callback<Opened>,
 }
 
 impl PartialEq for PlanMenuProps {
-    /// Plans are made once and never changed.
+    /// Plans are immutable, so their addresses are compared.
     fn eq(&self, other: &PlanMenuProps) -> bool {
-        Rc::ptr_eq(&self.plan, &other.plan)
-            && self.dispatch == other.dispatch
-            && self.open == other.open
+        self.plan.as_ref().map(Rc::as_ptr) == other.plan.as_ref().map(Rc::as_ptr)
+            && (&self.name, &self.look, self.history) == (&other.name, &other.look, other.history)
     }
 }
 
@@ -39,51 +43,91 @@ impl PartialEq for PlanMenuProps {
 pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     let menu = use_node_ref();
     let dispatch = &props.dispatch;
-    let item = |words: &'static str, act: Callback<MouseEvent>| {
+    let item = |text: &'static str, act: Callback<MouseEvent>| {
         let menu = menu.clone();
         let onclick = Callback::from(move |event| {
-            if let Some(menu) = menu.cast::<HtmlDetailsElement>() {
-                menu.set_open(false);
-            }
+            close(&menu);
             act.emit(event);
         });
-        html! { <li><button type="button" {onclick}>{ words }</button></li> }
+        html! { <li><button type="button" {onclick}>{ text }</button></li> }
     };
-    let new_plan = {
-        let (dispatch, platform) = (dispatch.clone(), props.plan.platform);
-        Callback::from(move |_| {
-            dispatch.emit(Action::open(Plan::empty("", platform), "a new plan"))
-        })
+    let go = |view: &str| sends(dispatch, Action::Look(props.look.with_view(view)));
+    let opens = |make: Rc<dyn Fn() -> Plan>, what: &'static str| {
+        dispatch.reform(move |_: MouseEvent| Action::open(make(), what))
     };
-    let example = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_| dispatch.emit(Action::open(example::plan(), "the example")))
+    let of_plan = |plan: &Rc<Plan>| {
+        let (original, platform) = (plan.clone(), plan.platform);
+        let copy = move || Plan {
+            name: format!("{} (copy)", original.name.trim()),
+            ..Plan::clone(&original)
+        };
+        html! {
+            <ul>
+                { item("Save as a file", save(plan, "plan", dispatch)) }
+                { item("Export…", sends(&props.open, Opened::Exports)) }
+                { item("Compare…", go("compare")) }
+                { item("Copy to a new plan", opens(Rc::new(copy), "a copy (the original stays in this browser)")) }
+                { item("New plan", opens(Rc::new(move || Plan::empty("", platform)), "a new plan")) }
+            </ul>
+        }
     };
-    let copy = {
-        let (dispatch, plan) = (dispatch.clone(), props.plan.clone());
-        Callback::from(move |_| {
-            let mut copy = Plan::clone(&plan);
-            copy.name = format!("{} (copy)", plan.name.trim());
-            dispatch.emit(Action::open(
-                copy,
-                "a copy (the original stays in this browser)",
-            ));
-        })
-    };
+    let (can_undo, can_redo) = props.history;
     html! {
         <details class="menu" ref={menu.clone()} onfocusout={on_focus_out(&menu)} onkeydown={on_escape(&menu)}>
-            <summary>{ "Plan" }</summary>
-            <ul>
-                { item("Open a file…", Callback::from(|_| pick_files())) }
-                { item("Save as a file", save(&props.plan, "plan", dispatch)) }
-                { item("New plan", new_plan) }
-                { item("Copy to a new plan", copy) }
-                { item("Open the example", example) }
-                { item("Other examples…", sends(&props.open, Opened::Examples)) }
-                { item("Plans in this browser…", sends(&props.open, Opened::Versions)) }
-            </ul>
+            <summary><span>{ &props.name }</span>{ Icon::Dropdown.html() }</summary>
+            <div>
+                <ul>
+                    { item("Check another cluster…", go("new")) }
+                    { item("Open a file…", Callback::from(|_| pick_files())) }
+                    { item("Plans in this browser…", sends(&props.open, Opened::Versions)) }
+                    { item("Open the example", opens(Rc::new(example::plan), "the example")) }
+                    { item("Other examples…", sends(&props.open, Opened::Examples)) }
+                </ul>
+                { for props.plan.as_ref().map(of_plan) }
+                if can_undo || can_redo {
+                    <ul class="phone-only">
+                        { for can_undo.then(|| item("Undo", sends(dispatch, Action::Undo))) }
+                        { for can_redo.then(|| item("Redo", sends(dispatch, Action::Redo))) }
+                    </ul>
+                }
+                <ul>
+                    <li><ThemeButton /></li>
+                    { item("Keyboard shortcuts", sends(&props.open, Opened::Keys)) }
+                </ul>
+            </div>
             <input type="file" multiple={true} hidden={true} onchange={on_picked(dispatch)} />
         </details>
+    }
+}
+
+/// Cycles through the color themes.
+#[component]
+fn ThemeButton() -> Html {
+    let theme = use_state(|| Theme::Auto);
+    {
+        // The prerendered page has no access to browser storage.
+        let theme = theme.setter();
+        use_effect_with((), move |()| theme.set(Theme::kept()));
+    }
+    let onclick = {
+        let theme = theme.clone();
+        Callback::from(move |_: MouseEvent| {
+            let next = theme.next();
+            next.apply();
+            theme.set(next);
+        })
+    };
+    html! { <button type="button" {onclick}>{ format!("Theme: {}", theme.name()) }</button> }
+}
+
+/// Closes the menu and returns the focus to its label, where a closing dialog leaves it too.
+fn close(menu: &NodeRef) {
+    if let Some(menu) = menu.cast::<HtmlDetailsElement>() {
+        menu.set_open(false);
+        let summary = menu.query_selector("summary").ok().flatten();
+        if let Some(summary) = summary.and_then(|s| s.dyn_into::<HtmlElement>().ok()) {
+            let _ = summary.focus();
+        }
     }
 }
 
@@ -128,14 +172,8 @@ fn on_focus_out(menu: &NodeRef) -> Callback<FocusEvent> {
 fn on_escape(menu: &NodeRef) -> Callback<KeyboardEvent> {
     let menu = menu.clone();
     Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape"
-            && let Some(menu) = menu.cast::<HtmlDetailsElement>()
-        {
-            menu.set_open(false);
-            let summary = menu.query_selector("summary").ok().flatten();
-            if let Some(summary) = summary.and_then(|s| s.dyn_into::<HtmlElement>().ok()) {
-                let _ = summary.focus();
-            }
+        if event.key() == "Escape" {
+            close(&menu);
         }
     })
 }

@@ -7,24 +7,36 @@ pub mod menu;
 pub mod platform;
 mod row;
 mod settings;
+mod targets;
 
 use yew::prelude::*;
 
 use crate::page::Page;
-use crate::state::Groups;
+use crate::state::{Field, Groups};
 use groups::GroupTable;
 use inputs::Inputs;
+pub use targets::{Target, route_of, settles};
 
-/// The view of the plan.
-pub fn plan(page: Page<'_>) -> Html {
+/// The Hosts tab.
+pub fn hosts(page: Page<'_>) -> Html {
     let inputs = Inputs::of(page);
     html! {
-        <div class="plan-form">
-            <div>
-                <GroupTable groups={Groups::Hosts} inputs={inputs.clone()} />
-                <GroupTable groups={Groups::Vms} inputs={inputs.clone()} />
-            </div>
-            <div>{ settings::settings(page, &inputs) }</div>
+        <div class="card">
+            { inputs.input(Field::Name, false) }
+            <platform::PlatformChoice platform={page.model.plan().platform} dispatch={page.dispatch.clone()} />
+            <GroupTable groups={Groups::Hosts} {inputs} />
         </div>
     }
 }
+
+/// The VMs tab.
+pub fn vms(page: Page<'_>) -> Html {
+    html! { <div class="card"><GroupTable groups={Groups::Vms} inputs={Inputs::of(page)} /></div> }
+}
+
+/// The Policy tab.
+pub fn policy(page: Page<'_>) -> Html {
+    html! { <div class="card">{ settings::settings(page, &Inputs::of(page)) }</div> }
+}
+
+pub use {policy as affinity, policy as network, policy as notes, policy as storage};

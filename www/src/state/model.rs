@@ -13,6 +13,7 @@ use super::messages::{Doubt, Messages, Typed};
 use super::rows::follow_row;
 use super::{Clusters, Edit, Field, Look, Notice, Offer, Tone, example};
 use crate::report::{Answered, Report, Simulated};
+use crate::views::routes;
 
 /// The whole state.
 #[derive(Debug, Clone)]
@@ -58,6 +59,8 @@ pub struct Model {
     pub touched: bool,
     /// Whether the user's own plan could not be read: the example stands in for it.
     stands_in: bool,
+    /// Whether the user has neither a plan nor has asked for the example.
+    pub(super) is_first_visit: bool,
     /// Counts changes of the plan that are not typed: a text that is being typed gives way.
     pub epoch: u32,
     /// How often another plan has taken the place of the user's own.
@@ -102,6 +105,7 @@ impl Model {
             notices: Rc::default(),
             touched: false,
             stands_in: false,
+            is_first_visit: false,
             opened: 0,
             epoch: 0,
         };
@@ -115,6 +119,18 @@ impl Model {
             stands_in: true,
             ..self
         }
+    }
+
+    /// Whether a cluster is open. On a first visit the plan is the example, which is not shown yet.
+    pub fn has_cluster(&self) -> bool {
+        !self.is_first_visit || self.is_shared()
+    }
+
+    /// Ends the first visit once a plan is opened, or a view of the example is.
+    pub(super) fn end_first_visit(&mut self) {
+        let route = routes::find(&self.look.view);
+        let is_chosen = self.touched || route.is_some_and(|route| route.needs_cluster);
+        self.is_first_visit &= self.is_shared() || !is_chosen;
     }
 
     /// The plan as the form shows it.
@@ -370,6 +386,9 @@ impl Model {
         self.history.push(plan, None);
         self.touched = true;
         self.opened += u32::from(!self.is_shared());
+        if routes::find(&self.look.view).is_some_and(|route| !route.needs_cluster) {
+            self.look = self.look.with_view("overview");
+        }
         self.stands_in &= self.is_shared();
         self.begin_afresh();
     }
@@ -412,6 +431,8 @@ impl Model {
         self.aside = None;
         self.clusters = None;
         (self.touched, self.stands_in) = (false, false);
+        self.is_first_visit = true;
+        self.look = Look::default();
         self.notices = Rc::default();
         self.begin_afresh();
         self.notify(Notice::note("Deleted all plans from this browser."));

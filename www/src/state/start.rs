@@ -70,6 +70,10 @@ pub fn start(start: &Start) -> Model {
         None => {}
     }
     model.look = start.look.clone();
+    model.is_first_visit = start.saved.is_none();
+    // A released address with simulated failures opens the example's overview.
+    model.is_first_visit &= model.is_shared() || start.look.failed.is_empty();
+    model.end_first_visit();
     match &start.then {
         Some(action) => Model::clone(&Rc::new(model).reduce(action.clone())),
         None => model,

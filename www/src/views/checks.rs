@@ -4,6 +4,7 @@ use headroom::Summary;
 use yew::prelude::*;
 
 use super::Page;
+use super::topic::Topic;
 use crate::kit::table::DataTable;
 use crate::kit::{icon, sends};
 use crate::report::Answered;
@@ -37,4 +38,31 @@ pub fn checks(page: Page<'_>, answers: &Answered) -> Html {
         }
     });
     html! { <><DataTable table={answers.checks.clone()} />{ for switch }</> }
+}
+
+/// All checks with their reasons.
+pub fn all_checks(page: Page<'_>) -> Html {
+    let answers = page.model.answers();
+    answers.map_or_else(|| page.without_answers(), |answers| checks(page, answers))
+}
+
+pub fn storage(page: Page<'_>) -> Html {
+    let enter = page.to_input(Field::Setting("storage.kind"));
+    html! {
+        <>
+            <Topic topic="storage" title="VM storage" />
+            if page.model.plan().storage_kind() == headroom::model::StorageKind::NotTold {
+                <button type="button" class="no-print" onclick={enter}>{ "Set the storage type" }</button>
+            }
+        </>
+    }
+}
+
+pub fn vendor_rules(_: Page<'_>) -> Html {
+    html! {
+        <>
+            <Topic topic="rules" title="Vendor admission rules" />
+            <Topic topic="platforms" title="Other platforms" />
+        </>
+    }
 }

@@ -4,10 +4,11 @@ use headroom::base::words::{counted, vms};
 use headroom::report::title;
 use yew::prelude::*;
 
+use super::Page;
 use super::checks::{check_states, checks, summary_status};
 use super::code::Code;
+use super::routes::ROUTES;
 use super::topic::{Part, Topic};
-use super::{PRESENT, Page, VIEWS};
 use crate::browser::{listen, page};
 use crate::kit::chart::Chart;
 use crate::kit::table::{DataTable, Paper};
@@ -106,10 +107,7 @@ pub fn conclusion(answers: &Answered, most: usize) -> Html {
 
 /// Every view below the other.
 pub fn whole(page: Page<'_>) -> Html {
-    let views = VIEWS.iter().filter(|view| {
-        let is_left_out = ["", "plan", "compare", "short", "report", PRESENT].contains(&view.key);
-        !is_left_out
-    });
+    let views = ROUTES.iter().filter(|route| route.in_report);
     html! {
         <Sheets>
             <article class="whole-report">

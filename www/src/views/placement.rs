@@ -31,15 +31,6 @@ pub fn placement(page: Page<'_>) -> Html {
                     { blocks(&answers.refutation) }
                 </>
             }) }
-            if page.model.plan().vms.iter().any(|vm| !vm.current_hosts.is_empty()) {
-                { applying(page, html! {
-                    <>
-                        <Topic topic="moves" title="Fewest moves" />
-                        <Topic topic="start" title="Best host for a new VM" />
-                        <Topic topic="balance" title="Load balancing" />
-                    </>
-                }) }
-            }
             if answers.refutation.is_empty() {
                 <Topic topic="placement" title="Host of each VM" />
             }
@@ -71,5 +62,20 @@ fn adopt(page: Page<'_>, has_one: bool) -> Html {
             }
             <button type="button" onclick={save(&plan, "placement", &dispatch)}>{ "Download as CSV" }</button>
         </span>
+    }
+}
+
+/// The fewest moves.
+pub fn moves(page: Page<'_>) -> Html {
+    html! {
+            if page.model.plan().vms.iter().any(|vm| !vm.current_hosts.is_empty()) {
+                { applying(page, html! {
+                    <>
+                        <Topic topic="moves" title="Fewest moves" />
+                        <Topic topic="start" title="Best host for a new VM" />
+                        <Topic topic="balance" title="Load balancing" />
+                    </>
+                }) }
+            }
     }
 }

@@ -90,13 +90,10 @@ struct WaysProps {
 #[component]
 fn Ways(props: &WaysProps) -> Html {
     let last = SCREENS.len() - 1;
-    let to = |view: String| {
-        let failed = props.look.failed.clone();
-        Action::Look(Look { view, failed })
-    };
+    let to = |view: String| Action::Look(props.look.with_view(&view));
     let screen = |at: usize| to(format!("{PRESENT}/{}", at.min(last) + 1));
     let (before, next) = (screen(props.at.saturating_sub(1)), screen(props.at + 1));
-    let leave = to(String::new());
+    let leave = to("overview".to_owned());
     {
         let (dispatch, ways) = (
             props.dispatch.clone(),

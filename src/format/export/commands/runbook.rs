@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::dialect::Dialect;
 use super::{Mode, VmMove};
-use crate::model::ClusterManager;
 use crate::model::platform::MoveTool;
+use crate::model::{ClusterManager, Plan};
 
 /// The content of a move script.
 #[derive(Default)]
@@ -115,6 +115,14 @@ fn manual(dialect: Dialect, text: &str) -> String {
 }
 
 impl Runbook {
+    /// The script for the plan's platform, or a list of steps if its cluster manager has no script.
+    pub(in crate::format::export) fn text_for(&self, plan: &Plan) -> String {
+        match plan.foreign_manager() {
+            Some(manager) => self.list(manager),
+            None => self.script(plan.platform_facts().move_tool),
+        }
+    }
+
     /// The script for a platform's tool.
     pub(in crate::format::export) fn script(&self, tool: MoveTool) -> String {
         let dialect = Dialect(tool);

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::Reducible;
 
 use super::Model;
+use crate::plan::route_of;
 use crate::state::rows::follow_hosts;
 use crate::state::{Action, Clusters, Edit, Notice};
 
@@ -47,7 +48,7 @@ impl Reducible for Model {
             Action::EndImport => model.importing = None,
             Action::OpenClusters(members, what) => {
                 model.clusters = Some(Clusters::new(members, &what));
-                model.look.view = "clusters".to_owned();
+                model.look = model.look.with_view("clusters");
             }
             Action::Judged(about, at, row) => {
                 let clusters = model.clusters.as_mut();
@@ -87,11 +88,12 @@ impl Reducible for Model {
             Action::FailOnly(hosts) => model.fail(hosts),
             Action::Look(look) => {
                 model.look.view = look.view;
+                model.look.params = look.params;
                 model.aim = None;
                 model.fail(look.failed);
             }
             Action::Aim(field) => {
-                model.look.view = "plan".to_owned();
+                model.look = model.look.with_view(route_of(field));
                 model.aim = Some((field, model.aim.map_or(0, |(_, times)| times + 1)));
             }
             Action::ShowPlanned(is_planned) => {
@@ -117,6 +119,7 @@ impl Reducible for Model {
         if !model.look.failed.is_empty() && self.plan().hosts != model.plan().hosts {
             model.fail(follow_hosts(&model.look.failed, self.plan(), model.plan()));
         }
+        model.end_first_visit();
         Rc::new(model)
     }
 }

@@ -107,7 +107,7 @@ fn common_size(memory: Memory) -> Memory {
 }
 
 /// The size to order for a host. Platforms report a few percent less memory than is installed.
-fn nominal(memory: Memory) -> Memory {
+pub fn nominal(memory: Memory) -> Memory {
     let common = common_size(memory);
     if memory.kib() >= common.kib() / 100 * 96 {
         common

@@ -33,10 +33,12 @@ use crate::validate::check;
 pub use effect::effect;
 pub use frontier::frontier;
 pub use growth::growth;
+#[doc(hidden)]
+pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
 pub use next::next;
 #[doc(hidden)]
-pub use steps::sentences as action_sentences;
+pub use steps::{fix as fix_sentence, sentences as action_sentences};
 
 /// Topics that have their own options, and that [`all`] therefore omits.
 pub const ASKED_APART: [&str; 5] = ["rules", "platforms", "night", "outage", "year"];

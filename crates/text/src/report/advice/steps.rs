@@ -37,7 +37,8 @@ pub fn sentences(action: &Action) -> Vec<String> {
     fixes(false).chain(steps).chain(fixes(true)).collect()
 }
 
-pub(super) fn fix(fix: &Fix) -> String {
+/// The instruction for a fix.
+pub fn fix(fix: &Fix) -> String {
     let names = |names: &[String]| list(names.iter().map(|name| shown(name)), 3);
     let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
     match fix {

@@ -1,0 +1,133 @@
+//! The sidebar, which is a bottom bar on phones, and the heading and tabs of the open view.
+
+use web_sys::KeyboardEvent;
+use yew::prelude::*;
+
+use crate::browser::page::follow_arrows;
+use crate::kit::{Icon, stop};
+use crate::page::Page;
+use crate::views::problems;
+use crate::views::routes::{self, Route, Section};
+
+/// The entries of a first visit, by the key of their view.
+const TASKS: [(&str, &str, Icon); 4] = [
+    ("start", "Start", Icon::Home),
+    ("new", "Check", Icon::Shield),
+    ("calculator", "Migration", Icon::Migrate),
+    ("size", "Sizing", Icon::Servers),
+];
+
+/// The sidebar.
+pub fn sidebar(page: Page<'_>) -> Html {
+    let current = routes::current(page.model);
+    let of_section = |section: Section| {
+        let (name, question, icon) = section.entry();
+        let key = section.routes().next().map_or("", |route| route.key);
+        let label = html! {
+            <>{ icon.html() }<span><span>{ name }</span>if !question.is_empty() { <small>{ question }</small> }</span></>
+        };
+        link(page, key, current.section == section, label)
+    };
+    let task = |(key, name, icon): (&'static str, &'static str, Icon)| {
+        link(
+            page,
+            key,
+            current.key == key,
+            html! { <>{ icon.html() }<span><span>{ name }</span></span></> },
+        )
+    };
+    let has_cluster = page.model.has_cluster();
+    html! {
+        <aside class="side" aria-label="Headroom">
+            <p class="brand">
+                <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
+                    <rect width="24" height="24" rx="6" /><path d="M6 6.5h12M7.5 18v-5M12 18v-7M16.5 18v-4" />
+                </svg>
+                { "Headroom" }
+            </p>
+            <nav aria-label="Sections">
+                if page.model.clusters.is_some() {
+                    <div class="fleet-entry">{ of_section(Section::Fleet) }</div>
+                }
+                if has_cluster {
+                    <p class="group">{ super::top::cluster_name(page.model) }</p>
+                    { for Section::OF_CLUSTER.map(of_section) }
+                } else {
+                    { for TASKS.map(task) }
+                }
+            </nav>
+            <p class="foot">{ Icon::Lock.html() }<small>{ "Runs in your browser." }<br />{ "Nothing is uploaded." }</small></p>
+        </aside>
+    }
+}
+
+fn link(page: Page<'_>, key: &'static str, is_current: bool, label: Html) -> Html {
+    html! {
+        <a href={format!("#/{key}")} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>{ label }</a>
+    }
+}
+
+/// A row of links that is one stop of the Tab key. Arrow keys move within it.
+fn tabs(
+    page: Page<'_>,
+    (label, class): (&'static str, &'static str),
+    entries: Vec<(&'static str, &'static str, bool)>,
+) -> Html {
+    if entries.len() < 2 {
+        return Html::default();
+    }
+    let tab = |(key, name, is_current): (&'static str, &'static str, bool)| {
+        html! {
+            <a href={format!("#/{key}")} aria-current={is_current.then_some("page")} tabindex={stop(is_current)}
+                onclick={page.on_link(key)}>{ name }</a>
+        }
+    };
+    html! {
+        <nav {class} aria-label={label} data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
+            { for entries.into_iter().map(tab) }
+        </nav>
+    }
+}
+
+fn heading(page: Page<'_>, current: &'static Route) -> Html {
+    let Some((title, line)) = current.heading else {
+        return Html::default();
+    };
+    let has_tabs = page.model.has_cluster() && current.section != Section::Start;
+    let siblings = || current.section.routes().filter(move |_| has_tabs);
+    let mut of_section: Vec<_> = siblings()
+        .map(|route| (route.key, route.tab, route.tab == current.tab))
+        .collect();
+    of_section.dedup_by_key(|(_, tab, _)| *tab);
+    let of_tab = siblings()
+        .filter(|route| route.tab == current.tab)
+        .map(|route| (route.key, route.title, route.key == current.key));
+    html! {
+        <div class="view-heading">
+            <h1>{ title }</h1>
+            <p class="soft">{ line }</p>
+            { tabs(page, ("Tabs", "tabs"), of_section) }
+            { tabs(page, ("Views of this tab", "seg"), of_tab.collect()) }
+        </div>
+    }
+}
+
+/// The open view under its heading.
+pub fn view(page: Page<'_>) -> Html {
+    let route = routes::current(page.model);
+    let class = classes!("view", format!("is-{}", route.key.replace('/', "-")));
+    let listed = |is_shown: bool| is_shown.then(|| problems(page, route.key));
+    // Problems follow a form, so that nothing moves while the user types. The overview places its own.
+    let is_form = route.section == Section::Inventory;
+    let has_problems = route.needs_cluster && route.section != Section::Overview;
+    html! {
+        <>
+            <div>{ heading(page, route) }</div>
+            <div><div key={route.key} {class} id="view">
+                { listed(has_problems && !is_form).unwrap_or_default() }
+                { (route.draw)(page) }
+                { listed(is_form).unwrap_or_default() }
+            </div></div>
+        </>
+    }
+}

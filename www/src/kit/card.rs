@@ -1,0 +1,71 @@
+//! Containers: cards, inline notes, empty states and lists of assumptions.
+
+use yew::prelude::*;
+
+use super::Icon;
+
+/// The content of a card.
+#[derive(Properties, PartialEq)]
+pub struct CardProps {
+    /// The heading.
+    pub title: AttrValue,
+    /// A line below the heading.
+    #[prop_or_default]
+    pub subtitle: AttrValue,
+    /// Controls beside the heading.
+    #[prop_or_default]
+    pub actions: Html,
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
+    #[prop_or_default]
+    pub class: Classes,
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// A titled part of a view.
+#[component]
+pub fn Card(props: &CardProps) -> Html {
+    html! {
+        <section id={props.id.clone()} class={classes!("card", props.class.clone())}>
+            <div class="heading">
+                <div>
+                    <h2>{ &props.title }</h2>
+                    if !props.subtitle.is_empty() {
+                        <p class="caption">{ &props.subtitle }</p>
+                    }
+                </div>
+                { props.actions.clone() }
+            </div>
+            { props.children.clone() }
+        </section>
+    }
+}
+
+/// A card with a fixed title, and controls beside it.
+pub fn section(id: &'static str, title: &'static str, actions: Html, body: Html) -> Html {
+    html! { <Card {id} {title} {actions}>{ body }</Card> }
+}
+
+/// A highlighted remark, with an optional link or button at its end.
+pub fn note(text: Html, action: Html) -> Html {
+    html! { <div class="callout">{ Icon::Info.html() }<p>{ text }</p>{ action }</div> }
+}
+
+/// What a view shows when it has no content: an explanation and one action.
+pub fn empty_state(icon: Icon, title: &str, text: &str, action: Html) -> Html {
+    html! {
+        <section class="card empty-state">
+            <span class="emblem">{ icon.html() }</span>
+            <h2>{ title.to_owned() }</h2>
+            <p>{ text.to_owned() }</p>
+            { action }
+        </section>
+    }
+}
+
+/// Labels with their values, such as the assumptions of a result.
+pub fn facts(rows: impl IntoIterator<Item = (String, String)>) -> Html {
+    let row = |(label, value): (String, String)| html! { <div><dt>{ label }</dt><dd>{ value }</dd></div> };
+    html! { <dl class="facts">{ for rows.into_iter().map(row) }</dl> }
+}

@@ -1,0 +1,71 @@
+//! Statuses and check states. Each has its own shape and word, so color is never the only signal.
+
+use headroom::base::Status;
+use headroom::{CheckState, Summary};
+use yew::prelude::*;
+
+/// The icon of a tone.
+pub fn icon(tone: Status) -> Html {
+    let path = match tone {
+        Status::Ok => "m8 12.3 2.8 2.8L16 9.5",
+        Status::Tight => "M12 7.5V13M12 16.5v.1",
+        Status::Broken => "m8.5 8.5 7 7m0-7-7 7",
+        Status::Unknown => "M9.5 9.7a2.5 2.5 0 1 1 3.6 2.2c-.7.4-1.1.8-1.1 1.6M12 16.6v.1",
+    };
+    disc(tone.key(), path)
+}
+
+fn disc(class: &'static str, path: &'static str) -> Html {
+    html! {
+        <svg class={classes!("i", "icon", class)} viewBox="0 0 24 24" aria-hidden="true">
+            <circle cx="12" cy="12" r="9.5" /><path d={path} />
+        </svg>
+    }
+}
+
+/// An icon and a text in the color of a tone.
+pub fn toned(tone: Status, text: &str) -> Html {
+    html! { <span class={classes!("status", tone.key())}>{ icon(tone) }{ text.to_owned() }</span> }
+}
+
+/// A tone with its default word.
+pub fn status(tone: Status) -> Html {
+    toned(tone, tone.label())
+}
+
+/// An icon and a text on a tinted background.
+pub fn pill(tone: Status, text: &str) -> Html {
+    html! { <span class={classes!("pill", tone.key())}>{ icon(tone) }{ text.to_owned() }</span> }
+}
+
+/// The status of a plan.
+pub fn status_pill(summary: &Summary) -> Html {
+    pill(summary.status.tone(), &summary.label)
+}
+
+/// The class that colors a check state.
+pub fn check_class(state: CheckState) -> &'static str {
+    match state {
+        CheckState::Pass => Status::Ok.key(),
+        CheckState::Fail => Status::Broken.key(),
+        CheckState::Unconfirmed => Status::Unknown.key(),
+        CheckState::Assumed => "assumed",
+        CheckState::NotApplicable => "none",
+    }
+}
+
+/// The icon of a check state.
+pub fn check_icon(state: CheckState) -> Html {
+    match state {
+        CheckState::Pass => icon(Status::Ok),
+        CheckState::Fail => icon(Status::Broken),
+        CheckState::Unconfirmed => icon(Status::Unknown),
+        CheckState::Assumed => disc("assumed", "m8 12.3 2.8 2.8L16 9.5"),
+        CheckState::NotApplicable => disc("none", "M8 12h8"),
+    }
+}
+
+/// A check state as an icon and a word.
+pub fn check_state(state: CheckState) -> Html {
+    html! { <span class={classes!("status", check_class(state))}>{ check_icon(state) }{ state.label() }</span> }
+}

@@ -1,0 +1,350 @@
+//! The sections, their tabs and the address of every view.
+//!
+//! Released addresses must keep opening the same content, so a key is never renamed or reused.
+
+use yew::Html;
+
+use super::{
+    checks, clusters, compare, failure, hosts, migration, overview, paper, placement, present,
+    purchase, readiness, sizing, start,
+};
+use crate::kit::Icon;
+use crate::page::Page;
+use crate::plan;
+use crate::state::Model;
+
+/// A group of views with a common heading.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Section {
+    Start,
+    Fleet,
+    Overview,
+    Failover,
+    Migration,
+    Placement,
+    Inventory,
+    Compare,
+    Report,
+}
+
+impl Section {
+    /// The sections of a cluster, in the order of the navigation.
+    pub const OF_CLUSTER: [Section; 5] = [
+        Section::Overview,
+        Section::Failover,
+        Section::Migration,
+        Section::Placement,
+        Section::Inventory,
+    ];
+
+    /// The name, the question that the section answers, and the icon.
+    pub fn entry(self) -> (&'static str, &'static str, Icon) {
+        match self {
+            Section::Start => ("Start", "", Icon::Home),
+            Section::Fleet => ("All clusters", "", Icon::Clusters),
+            Section::Overview => ("Overview", "", Icon::Gauge),
+            Section::Failover => ("Failover", "Can I lose a host?", Icon::Shield),
+            Section::Migration => ("Migration", "How long is a VM down?", Icon::Migrate),
+            Section::Placement => ("Placement", "Where should VMs run?", Icon::Layers),
+            Section::Inventory => ("Inventory", "Hosts, VMs and settings", Icon::Servers),
+            Section::Compare => ("Compare", "", Icon::Copy),
+            Section::Report => ("Report", "", Icon::Report),
+        }
+    }
+
+    /// The views of the section. The first one is its default.
+    pub fn routes(self) -> impl Iterator<Item = &'static Route> {
+        ROUTES.iter().filter(move |route| route.section == self)
+    }
+}
+
+/// A view and its place in the navigation.
+pub struct Route {
+    /// The name in addresses.
+    pub key: &'static str,
+    pub section: Section,
+    /// The tab. Consecutive views with the same tab are switched by their titles.
+    pub tab: &'static str,
+    pub title: &'static str,
+    /// The heading and the line below it. Without them, the view draws its own heading.
+    pub heading: Option<(&'static str, &'static str)>,
+    /// The letter that opens the view after “G”.
+    pub letter: Option<char>,
+    /// Whether the full report contains the view.
+    pub in_report: bool,
+    /// Whether the view is about the open cluster.
+    pub needs_cluster: bool,
+    pub draw: fn(Page<'_>) -> Html,
+}
+
+impl Route {
+    const fn new(
+        key: &'static str,
+        section: Section,
+        tab: &'static str,
+        draw: fn(Page<'_>) -> Html,
+    ) -> Route {
+        Route {
+            key,
+            section,
+            tab,
+            title: tab,
+            heading: None,
+            letter: None,
+            in_report: false,
+            needs_cluster: true,
+            draw,
+        }
+    }
+
+    const fn titled(self, title: &'static str) -> Route {
+        Route { title, ..self }
+    }
+
+    const fn heading(mut self, heading: &'static str, line: &'static str) -> Route {
+        self.heading = Some((heading, line));
+        self
+    }
+
+    const fn letter(mut self, letter: char) -> Route {
+        self.letter = Some(letter);
+        self
+    }
+
+    const fn reported(mut self) -> Route {
+        self.in_report = true;
+        self
+    }
+
+    const fn standalone(mut self) -> Route {
+        self.needs_cluster = false;
+        self
+    }
+}
+
+/// The key of the presentation.
+pub const PRESENT: &str = "present";
+
+const INVENTORY: &str = "What does this cluster have?";
+
+/// Every view, in the order of the navigation.
+pub static ROUTES: [Route; 30] = {
+    use Section::{
+        Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
+    };
+    [
+        Route::new("overview", Overview, "Overview", overview::overview).letter('o'),
+        Route::new("hosts", Failover, "Host failures", hosts::hosts)
+            .titled("Simulate")
+            .heading(
+                "What happens when a host fails?",
+                "Simulated failures do not change your cluster.",
+            )
+            .letter('h')
+            .reported(),
+        Route::new("failures", Failover, "Host failures", failure::combinations)
+            .titled("All combinations")
+            .heading(
+                "How many hosts can fail?",
+                "Every combination of failed hosts is checked or bounded.",
+            )
+            .letter('f')
+            .reported(),
+        Route::new("outage", Failover, "Host failures", failure::outage)
+            .titled("Outage time")
+            .heading(
+                "How long are VMs down after a failure?",
+                "All times are estimates.",
+            )
+            .letter('u')
+            .reported(),
+        Route::new("growth", Failover, "Growth", purchase::growth)
+            .heading(
+                "How many more VMs fit?",
+                "Headroom keeps the capacity that failover needs.",
+            )
+            .letter('g')
+            .reported(),
+        Route::new("size", Failover, "Size new hosts", sizing::sizing)
+            .heading(
+                "How many hosts do I need?",
+                "Try any host size on any platform. Nothing here changes your cluster.",
+            )
+            .letter('n')
+            .standalone(),
+        Route::new("checks", Failover, "Checks", checks::all_checks)
+            .titled("All checks")
+            .heading(
+                "What was checked?",
+                "The status is the worst result of these checks.",
+            )
+            .letter('y'),
+        Route::new("storage", Failover, "Checks", checks::storage)
+            .titled("Storage")
+            .heading(
+                "Do the disks survive a failure?",
+                "Capacity and redundancy of the VM storage.",
+            )
+            .letter('t')
+            .reported(),
+        Route::new("readiness", Failover, "Checks", readiness::readiness)
+            .titled("Readiness")
+            .heading(
+                "Is the rest of the stack ready?",
+                "Hardware, network and services. These do not affect the status.",
+            )
+            .letter('d')
+            .reported(),
+        Route::new("rules", Failover, "Checks", checks::vendor_rules)
+            .titled("Vendor rules")
+            .heading(
+                "What would the vendors' rules say?",
+                "Admission rules compared with the proved result.",
+            )
+            .letter('r')
+            .reported(),
+        Route::new("calculator", Migration, "Calculator", migration::calculator)
+            .heading(
+                "How long is a VM down when it moves?",
+                "Try any VM on any platform. Nothing here changes your cluster.",
+            )
+            .letter('b')
+            .standalone(),
+        Route::new("migration", Migration, "All VMs", migration::all_vms)
+            .heading(
+                "How long is each VM down?",
+                "Estimates for the VMs and the network of this cluster.",
+            )
+            .letter('m')
+            .reported(),
+        Route::new(
+            "maintenance",
+            Migration,
+            "Patch window",
+            migration::patch_window,
+        )
+        .heading(
+            "How long does patching take?",
+            "A rolling update drains, patches and refills each host.",
+        )
+        .letter('a')
+        .reported(),
+        Route::new(
+            "calibrate",
+            Migration,
+            "Calibrate from logs",
+            migration::calibrate,
+        )
+        .heading(
+            "How fast are your real migrations?",
+            "Measured migrations narrow the estimates.",
+        ),
+        Route::new(
+            "placement",
+            Placement,
+            "Current and proposed",
+            placement::placement,
+        )
+        .heading(
+            "Where should each VM run?",
+            "The current placement beside the one that Headroom proposes.",
+        )
+        .letter('l')
+        .reported(),
+        Route::new("moves", Placement, "Moves", placement::moves)
+            .heading(
+                "Which VMs must move?",
+                "The fewest migrations that let the cluster meet its target.",
+            )
+            .letter('v')
+            .reported(),
+        Route::new("affinity", Placement, "Affinity rules", plan::affinity).heading(
+            "Which VMs run together or apart?",
+            "Hard rules also apply after a failure.",
+        ),
+        Route::new("plan", Inventory, "Hosts", plan::hosts)
+            .heading(INVENTORY, "Every edit updates the status.")
+            .letter('p'),
+        Route::new("plan/vms", Inventory, "VMs", plan::vms)
+            .heading(INVENTORY, "Every edit updates the status."),
+        Route::new("plan/storage", Inventory, "Storage", plan::storage)
+            .heading(INVENTORY, "Every edit updates the status."),
+        Route::new("plan/network", Inventory, "Network", plan::network)
+            .heading(INVENTORY, "Every edit updates the status."),
+        Route::new("plan/policy", Inventory, "Policy", plan::policy)
+            .heading(INVENTORY, "Every edit updates the status."),
+        Route::new("plan/notes", Inventory, "Import notes", plan::notes)
+            .heading(INVENTORY, "Every edit updates the status."),
+        Route::new("clusters", Fleet, "All clusters", clusters::clusters)
+            .letter('k')
+            .standalone(),
+        Route::new("compare", Compare, "Compare", compare::compare)
+            .heading(
+                "What has changed?",
+                "Compare this cluster with a saved version, a link or a plan file.",
+            )
+            .letter('c'),
+        Route::new("short", Report, "Summary", paper::short)
+            .heading("Report", "One page for a manager.")
+            .letter('s'),
+        Route::new("report", Report, "Full report", paper::whole)
+            .heading("Report", "Every result, for printing or as a PDF.")
+            .letter('w'),
+        Route::new(PRESENT, Report, "Presentation", present::present).letter('e'),
+        Route::new("start", Start, "Start", start::start).standalone(),
+        Route::new("new", Start, "Check my cluster", start::check_my_cluster)
+            .heading(
+                "Check my cluster",
+                "Import an export of your inventory, or describe the cluster.",
+            )
+            .standalone(),
+    ]
+};
+
+/// The view with this key. A key may continue after a slash, as in `present/3`.
+pub fn find(key: &str) -> Option<&'static Route> {
+    let exact = |key: &str| ROUTES.iter().find(|route| route.key == key);
+    exact(key).or_else(|| exact(key.split('/').next()?))
+}
+
+/// The open view. Without a known key it is the overview, or the start page on a first visit.
+pub fn current(model: &Model) -> &'static Route {
+    let home = if model.has_cluster() {
+        "overview"
+    } else {
+        "start"
+    };
+    let found = find(&model.look.view).or_else(|| find(home));
+    found.unwrap_or(&ROUTES[0])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ROUTES, find};
+
+    #[test]
+    fn released_addresses_and_shortcuts_open_their_views() {
+        let released = "plan:p hosts:h failures:f placement:l migration:m maintenance:a outage:u \
+                        storage:t growth:g readiness:d rules:r compare:c clusters:k short:s \
+                        report:w present:e";
+        for (key, letter) in released.split(' ').filter_map(|pair| pair.split_once(':')) {
+            let route = find(key).expect(key);
+            assert_eq!((route.key, route.letter), (key, letter.chars().next()));
+        }
+        assert_eq!(find("present/3").map(|route| route.key), Some("present"));
+    }
+
+    #[test]
+    fn keys_and_shortcuts_are_unique() {
+        for (at, route) in ROUTES.iter().enumerate() {
+            for earlier in &ROUTES[..at] {
+                assert_ne!(route.key, earlier.key);
+                assert!(
+                    route.letter.is_none() || route.letter != earlier.letter,
+                    "{}",
+                    route.key
+                );
+            }
+        }
+    }
+}
