@@ -56,6 +56,7 @@ pub mod sizing;
 pub mod storage;
 mod stranded;
 pub mod summary;
+pub mod utilization;
 mod verdict;
 pub mod words;
 

@@ -1,0 +1,74 @@
+//! Memory utilization with the target failures held in reserve.
+
+use std::cmp::Reverse;
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{Cluster, Dimension, FailureUnit};
+
+/// The memory that protected VMs need, and what the worst target failure leaves for them.
+///
+/// These are totals. A cluster below 100% can still be unsafe, because each VM must fit on one host.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Utilization {
+    /// The memory of the protected VMs, including overhead.
+    pub needed_kib: i64,
+    /// The capacity for VMs on the remaining hosts.
+    pub available_kib: i64,
+}
+
+impl Utilization {
+    /// The utilization after the largest hosts, fault domains or sites have failed.
+    pub fn new(cluster: &Cluster) -> Utilization {
+        let kinds = cluster.unit_indices().map(|unit| cluster.kind_of(unit));
+        let protected = kinds.filter(|kind| kind.restarts);
+        let capacity = |unit: &FailureUnit| -> i64 {
+            let hosts = unit.hosts.iter().map(|host| cluster.host(*host));
+            hosts.map(|host| host.capacity[Dimension::Memory]).sum()
+        };
+        let mut capacities: Vec<i64> = cluster.failure_units.iter().map(capacity).collect();
+        sort_by_key(&mut capacities, |capacity| Reverse(*capacity));
+        Utilization {
+            needed_kib: protected
+                .map(|kind| kind.least.demand[Dimension::Memory])
+                .sum(),
+            available_kib: capacities.iter().skip(cluster.failures as usize).sum(),
+        }
+    }
+
+    /// The percentage, rounded up so that an overload never reads 100. `None` if no capacity remains.
+    pub fn percent(self) -> Option<u64> {
+        let needed = u128::try_from(self.needed_kib).ok()? * 100;
+        let available = u128::try_from(self.available_kib).ok();
+        let available = available.filter(|available| *available > 0)?;
+        u64::try_from(needed.div_ceil(available)).ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Utilization;
+    use crate::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
+    use crate::units::Memory;
+
+    fn percent(tolerate: u32) -> Option<u64> {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        let host = |(name, gib)| HostGroup {
+            reserve: Some(Memory::ZERO),
+            ..HostGroup::new(name, Memory::from_gib(gib), 16)
+        };
+        plan.hosts = [("a", 100), ("b", 300), ("c", 200)].map(host).into();
+        plan.vms = vec![VmGroup::new("db", Memory::from_gib(100), 2)];
+        plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+        plan.policy.tolerate = Some(tolerate);
+        let cluster = crate::validate::check(&plan).cluster.expect("a valid plan");
+        Utilization::new(&cluster).percent()
+    }
+
+    #[test]
+    fn the_largest_hosts_are_held_in_reserve() {
+        assert_eq!([0, 1, 2].map(percent), [Some(17), Some(34), Some(100)]);
+    }
+}
