@@ -27,6 +27,11 @@ pub(super) fn check(answers: &Answers) -> Check {
     let check = match (&result.finding, result.evidence) {
         (Some(prediction), _) => failure(answers, prediction, state),
         (_, Evidence::NothingToRestart) => return new("No VM has to restart."),
+        // The finding must stay true beside a failed capacity check, which counts configured memory.
+        (_, Evidence::Guarantee) if simulator.admits_by_reservation => {
+            return new("vSphere HA admits every VM, counting only reservations and overhead.")
+                .and("The capacity check shows whether the VMs get their memory.");
+        }
         (_, Evidence::Guarantee) if scheduler == Scheduler::Any => {
             new("Every VM restarts in any order, with any scheduler that checks capacity.")
         }
