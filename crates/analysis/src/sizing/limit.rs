@@ -1,5 +1,6 @@
 //! Explains why a host count does not pass, and names the resource that is short.
 
+use super::minimums::resource_of;
 use crate::assess::Answers;
 use crate::assess::checks::words::{failures_clause, memory_up};
 use crate::assess::checks::{Check, CheckState};
@@ -167,13 +168,8 @@ fn capacity(answers: &Answers, check: &Check) -> (Resource, String) {
                 Dimension::Memory => [memory_up(needed), memory_up(room - room % (1 << 20))],
                 _ => [needed, room].map(|amount| dimension.show(amount)),
             };
-            let resource = match dimension {
-                Dimension::Memory => Resource::Memory,
-                Dimension::Vcpus | Dimension::Megahertz => Resource::Cpu,
-                Dimension::Vms | Dimension::GpuParts => Resource::PlatformLimit,
-            };
             (
-                resource,
+                resource_of(dimension),
                 format!("The VMs need {needed}, but only {room} would be available if {clause}."),
             )
         }

@@ -5,12 +5,14 @@
 
 mod errors;
 mod limit;
+mod minimums;
 mod request;
 mod search;
 mod split;
 mod workload;
 
 pub use limit::{Limit, Resource};
+pub use minimums::Minimum;
 pub use request::{HostModel, Request};
 
 use crate::advice::worth::{hypervisor_cores, windows_cores};
@@ -64,6 +66,8 @@ pub struct Design {
     pub clusters: Vec<Plan>,
     /// What sets the host count of the largest cluster.
     pub limit: Limit,
+    /// The hosts that each resource needs by itself.
+    pub minimums: Vec<Minimum>,
     /// The highest share of installed memory that a cluster uses after the failures.
     pub utilization: Percent,
     /// The highest vCPU-to-core ratio of a cluster after the failures.
@@ -186,6 +190,7 @@ fn design(found: Vec<Found>, workload: &workload::Workload) -> Result<Design, Pr
     };
     Ok(Design {
         limit: largest.limit.clone(),
+        minimums: minimums::minimums(&found),
         utilization: found.iter().map(utilization).max().unwrap_or_default(),
         vcpus_per_core: found.iter().map(ratio).fold(ratio(largest), Ord::max),
         licensed_cores,

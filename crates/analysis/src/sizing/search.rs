@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 
 use super::errors::{impossible, named_vms, no_vms};
 use super::limit::Limit;
+use super::minimums::by_demand;
 use crate::assess::checks::CheckState;
-use crate::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use crate::assess::{Answers, assess_loss};
 use crate::base::code;
 use crate::base::problem::{Problem, Severity};
+use crate::cluster::Cluster;
 use crate::cluster::sizing::host_room;
-use crate::cluster::{Cluster, Dimension};
 use crate::model::bounds::MAX_HOSTS;
 use crate::model::{CheckKind, Plan, Scheduler, schedulers_of};
 use crate::settings::{Effort, PolicyInForce};
@@ -119,31 +119,8 @@ pub(super) fn single_host(plan: &Plan) -> Result<Cluster, Problem> {
 
 /// A host count below which the sums of demand cannot fit. `cluster` has one host.
 pub(super) fn lower_bound(plan: &Plan, cluster: &Cluster) -> u32 {
-    let capacity = cluster
-        .hosts
-        .first()
-        .map(|host| host.capacity)
-        .unwrap_or_default();
-    let failures = u64::from(cluster.failures);
-    let kinds = || cluster.unit_indices().map(|unit| cluster.kind_of(unit));
-    let by_dimension = Dimension::ALL.map(|dimension| {
-        let hosts = |demand: i64| (demand as u64).div_ceil(capacity[dimension].max(1) as u64);
-        let running = hosts(kinds().map(|kind| kind.running.demand[dimension]).sum());
-        running.max(failures + hosts(kinds().map(|kind| kind.least.demand[dimension]).sum()))
-    });
-    let vcpus: u64 = plan
-        .vms
-        .iter()
-        .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
-        .sum();
-    let cores = plan.hosts.first().map_or(1, |host| u64::from(host.cores));
-    let by_ratio = match PolicyInForce::of(plan).vcpus_per_core.value {
-        None => failures + vcpus.div_ceil(cores * MAX_VCPUS_PER_CORE),
-        Some(_) => 0,
-    };
-    let bound = by_dimension
-        .into_iter()
-        .fold(by_ratio.max(failures + 1), u64::max);
+    let bounds = by_demand(plan, cluster).into_iter().map(|(_, hosts)| hosts);
+    let bound = bounds.fold(u64::from(cluster.failures) + 1, u64::max);
     u32::try_from(bound).unwrap_or(u32::MAX)
 }
 

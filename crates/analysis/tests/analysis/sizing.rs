@@ -165,3 +165,25 @@ fn every_design_passes_all_checks() {
     }
     assert!(designs >= 30, "{designs}");
 }
+
+#[test]
+fn each_resource_has_its_own_minimum() {
+    let minimums = |plan: &Plan| -> Vec<(Resource, u64)> {
+        let minimums = design(plan, &request(512, 16)).minimums.into_iter();
+        minimums.map(|one| (one.resource, one.hosts)).collect()
+    };
+    // 1,600 GiB fill four hosts, 200 vCPUs at 8:1 fill two, and one more host may fail.
+    let plan = vms(PlatformId::Vsphere8, &[(100, 16, 2)]);
+    assert_eq!(minimums(&plan), [(Resource::Memory, 5), (Resource::Cpu, 3)]);
+
+    // The sum of 1,500 GiB fits on three hosts, but each VM needs its own.
+    let plan = vms(PlatformId::Vsphere8, &[(5, 300, 2)]);
+    assert_eq!(minimums(&plan), [(Resource::Memory, 6), (Resource::Cpu, 2)]);
+
+    // Three copies need three hosts, even for one small VM.
+    let mut plan = vms(PlatformId::Proxmox, &[(1, 4, 2)]);
+    plan.storage.kind = Some(headroom::model::StorageKind::Ceph);
+    let ceph = minimums(&plan);
+    assert!(ceph.contains(&(Resource::Memory, 2)), "{ceph:?}");
+    assert!(ceph.contains(&(Resource::Storage, 3)), "{ceph:?}");
+}
