@@ -1,7 +1,8 @@
 //! Renders a chart from the core as SVG. The style sheet supplies the colors.
 //!
 //! Every chart is one tab stop. Arrow keys move between marks, a pointer or touch selects the
-//! nearest one, and a line below the chart describes it.
+//! nearest one, and a tooltip describes it. Positions are percentages, so a chart fits any width,
+//! and container queries hide the labels that would overlap.
 
 use headroom::chart::drawing::{Drawing, LEAST, Mark, Row, Shape, Tone, path};
 use headroom::chart::reading::{Direction, Place};
@@ -13,18 +14,40 @@ use yew::prelude::*;
 use super::Shared;
 use super::names::Alike;
 
-/// Letters of a name that there is room for beside the marks, also on a telephone.
-const NAME: usize = 9;
+/// Names longer than this lose their common prefix and suffix.
+const SHORT_NAME: usize = 16;
+/// If a name and a value together are longer than this, narrow charts put both above the marks.
+const MAX_INLINE_CHARS: usize = 18;
+/// The average width of a character of a label, in pixels.
+const CHAR_WIDTH: f64 = 7.0;
+/// How far grid lines extend beyond their row, in pixels, so that they join across rows.
+const GRID_OVERHANG: f64 = 9.0;
 
-/// What the names of rows have in common, so that it need not be shown.
+/// The common prefix and suffix of long row names.
 pub fn alike<'a>(rows: impl Iterator<Item = &'a Row>) -> Alike<'a> {
-    Alike::of(rows.map(|row| row.name.as_str()), NAME)
+    Alike::of(rows.map(|row| row.name.as_str()), SHORT_NAME)
 }
 
-/// What is drawn.
+/// The class that hides a label unless its `.plot` is wide enough. `share` is the part of the plot's
+/// width that the label may take. `None`: the label never fits.
+pub fn width_class(label: &str, share: f64) -> Option<&'static str> {
+    const WIDTHS: [(f64, &str); 6] = [
+        (140.0, "from-140"),
+        (220.0, "from-220"),
+        (300.0, "from-300"),
+        (400.0, "from-400"),
+        (500.0, "from-500"),
+        (720.0, "from-720"),
+    ];
+    let needed = label.chars().count() as f64 * CHAR_WIDTH + 8.0;
+    let fitting = WIDTHS.iter().find(|(width, _)| width * share >= needed);
+    fitting.map(|(_, class)| *class)
+}
+
+/// The content of a chart.
 #[derive(Properties, PartialEq)]
 pub struct ChartProps {
-    /// The chart.
+    /// The geometry and the labels.
     pub drawing: Shared<Drawing>,
 }
 
@@ -58,12 +81,32 @@ pub fn Chart(props: &ChartProps) -> Html {
         })
     };
     let label = format!("{} {}", drawing.title, drawing.caption);
-    let said = read.and_then(|place| drawing.says(place));
+    let description = read.and_then(|place| drawing.says(place));
     let alike = alike(drawing.rows.iter());
     let lane = |(number, row): (usize, &Row)| {
         let mark = read.filter(|(row, _)| *row == number).map(|(_, mark)| mark);
-        html! { <div class="lane" data-row={number.to_string()}>{ cells(row, alike, mark) }</div> }
+        let class = classes!(
+            "lane",
+            is_axis(row).then_some("is-axis"),
+            is_plot(row).then_some("is-plot")
+        );
+        html! {
+            <div {class} data-row={number.to_string()}>
+                { cells(row, alike, mark) }
+                { mark.and_then(|mark| tooltip(row, mark)).unwrap_or_default() }
+            </div>
+        }
     };
+    let longest = |text: &dyn Fn(&Row) -> usize| drawing.rows.iter().map(text).max().unwrap_or(0);
+    let chars = longest(&|row| alike.rest(&row.name).chars().count())
+        + longest(&|row| row.figure.chars().count());
+    let class = classes!(
+        "chart",
+        "lanes",
+        (chars > MAX_INLINE_CHARS).then_some("has-long-labels"),
+        drawing.rows.iter().any(is_plot).then_some("has-plot"),
+        (drawing.rows.len() > 10).then_some("is-dense"),
+    );
     html! {
         <figure>
             if !label.trim().is_empty() {
@@ -74,19 +117,43 @@ pub fn Chart(props: &ChartProps) -> Html {
                     { &drawing.caption }
                 </figcaption>
             }
-            <div class="chart" role="application" aria-roledescription="chart" aria-label={label} tabindex="0"
+            <div {class} role="application" aria-roledescription="chart" aria-label={label} tabindex="0"
                 {onkeydown} onpointerdown={on_pointer.clone()} onpointermove={on_pointer}>
                 { for drawing.rows.iter().enumerate().map(lane) }
             </div>
-            <p class="readout soft" aria-live="polite">
-                { said.unwrap_or_else(|| "Point at the chart, or use the arrow keys.".to_owned()) }
+            <p class="readout hidden" aria-live="polite">
+                { description.unwrap_or_else(|| "Point at the chart, or use the arrow keys.".to_owned()) }
             </p>
             { legend(&drawing.legend) }
         </figure>
     }
 }
 
-/// The mark that a pointer means.
+/// Whether a row contains only the labels of a horizontal axis.
+fn is_axis(row: &Row) -> bool {
+    let is_text = |mark: &Mark| matches!(mark.shape, Shape::Text { .. });
+    row.name.is_empty() && row.marks.iter().all(is_text)
+}
+
+/// Whether a row has a vertical axis, whose labels extend to the left of the marks.
+fn is_plot(row: &Row) -> bool {
+    let is_left =
+        |mark: &Mark| matches!(mark.shape, Shape::Text { x: 0.0, aside, .. } if aside < 0.0);
+    row.marks.iter().any(is_left)
+}
+
+/// The description of the selected mark, on the mark's side of the chart.
+fn tooltip(row: &Row, mark: usize) -> Option<Html> {
+    let mark = row.marks.get(mark)?;
+    let is_right = match mark.shape {
+        Shape::Area { x, .. } | Shape::Dot(x, _) | Shape::Text { x, .. } => x > FULL / 2.0,
+        Shape::Lines(_) => false,
+    };
+    let class = classes!("chart-tip", is_right.then_some("is-right"));
+    Some(html! { <span {class} aria-hidden="true" data-text={row.says(mark)?}></span> })
+}
+
+/// The described mark that is nearest to a pointer.
 fn pointed(drawing: &Drawing, event: &PointerEvent) -> Option<Place> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let lane = target.closest("[data-row]").ok()??;
@@ -95,8 +162,7 @@ fn pointed(drawing: &Drawing, event: &PointerEvent) -> Option<Place> {
     drawing.nearest(number, (x * FULL, y * drawing.rows.get(number)?.height))
 }
 
-/// Where a mouse is in a picture: the part of the width that is left of it, and the part of the height
-/// that is above.
+/// The position of the pointer in an element, as shares of its width and height.
 pub fn part_of(picture: &Element, event: &MouseEvent) -> (f64, f64) {
     let around = picture.get_bounding_client_rect();
     let part = |from: f64, to: i32, length: f64| (f64::from(to) - from) / length.max(1.0);
@@ -106,14 +172,14 @@ pub fn part_of(picture: &Element, event: &MouseEvent) -> (f64, f64) {
     )
 }
 
-/// What the tones of the marks mean.
+/// A color key for each tone.
 pub fn legend(meanings: &[(Tone, String)]) -> Html {
     let meaning = |(tone, meaning): &(Tone, String)| {
         let (class, _) = tone.style();
         html! {
             <li key={meaning.as_str()}>
                 <svg class="key" aria-hidden="true">
-                    <rect {class} width="100%" height="100%" />
+                    <rect {class} width="100%" height="100%" rx="3" />
                 </svg>
                 { meaning }
             </li>
@@ -125,14 +191,34 @@ pub fn legend(meanings: &[(Tone, String)]) -> Html {
     html! { <ul class="chart legend">{ for meanings.iter().map(meaning) }</ul> }
 }
 
-/// A row without the element around it, for whoever has one of its own; the mark with this number is
-/// being read.
+/// The children of a `.lane`: its name, marks, value and note. `read` is the selected mark.
 pub fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
+    let read = read.and_then(|read| row.marks.get(read));
+    let is_axis = is_axis(row);
+    let drawn = |(at, one): (usize, &Mark)| {
+        let visibility = if is_axis {
+            tick_class(row, at)
+        } else {
+            inside_class(row, at)
+        };
+        mark(
+            one,
+            classes!(one.tone.style().0, visibility),
+            row.height,
+            is_axis,
+        )
+    };
     html! {
         <>
             <span class="name" title={row.name.clone()}>{ alike.rest(&row.name) }</span>
-            { marks(row, read) }
-            // It ends where the one before ended: another figure, not one that has moved.
+            <span class="plot">
+                <svg height={at(row.height)} aria-hidden="true">
+                    { for row.marks.iter().enumerate().map(drawn) }
+                    // A separate group keeps the elements of the marks stable.
+                    <g>{ for read.map(|read| mark(read, classes!("read"), row.height, false)) }</g>
+                </svg>
+            </span>
+            // The key replaces the element, so a new value does not count as a layout shift.
             <span key={row.figure.clone()} class="number">{ &row.figure }</span>
             if !row.note.is_empty() {
                 <span class="note">{ &row.note }</span>
@@ -141,19 +227,39 @@ pub fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
     }
 }
 
-/// The marks of a row, and once more the one that is being read.
-fn marks(row: &Row, read: Option<usize>) -> Html {
-    let read = read.and_then(|read| row.marks.get(read));
-    html! {
-        <svg height={at(row.height)} aria-hidden="true">
-            { for row.marks.iter().map(|shown| mark(shown, shown.tone.style().0, row.height)) }
-            // By itself, so that the marks keep their elements.
-            <g>{ for read.map(|read| mark(read, "read", row.height)) }</g>
-        </svg>
+/// Hides every second label of an axis while the labels would overlap.
+fn tick_class(axis: &Row, at: usize) -> Option<&'static str> {
+    let ticks = axis.marks.iter().filter_map(|mark| match &mark.shape {
+        Shape::Text { x, text, .. } => Some((*x, text.as_str())),
+        _ => None,
+    });
+    let steps = ticks.clone().zip(ticks.clone().skip(1));
+    let step = steps.map(|(one, next)| next.0 - one.0).fold(FULL, f64::min);
+    let (_, longest) = ticks.max_by_key(|(_, text)| text.len())?;
+    // The outer labels are not centered, so they need more than their share.
+    (at % 2 == 1).then(|| width_class(longest, 0.8 * step / FULL).unwrap_or("from-720"))
+}
+
+/// Hides the label of a bar while the bar is too narrow for it.
+fn inside_class(row: &Row, at: usize) -> Option<&'static str> {
+    match row.marks.get(at.checked_sub(1)?..=at)? {
+        [
+            Mark {
+                shape: Shape::Area {
+                    x: start, width, ..
+                },
+                ..
+            },
+            Mark {
+                shape: Shape::Text { x, text, .. },
+                ..
+            },
+        ] if x == start => Some(width_class(text, width / FULL).unwrap_or("from-720")),
+        _ => None,
     }
 }
 
-fn mark(mark: &Mark, class: &'static str, row_height: f64) -> Html {
+fn mark(mark: &Mark, class: Classes, row_height: f64, is_tick: bool) -> Html {
     let percent = |position: f64| format!("{}%", at(position / FULL * 100.0));
     match &mark.shape {
         Shape::Area {
@@ -162,24 +268,35 @@ fn mark(mark: &Mark, class: &'static str, row_height: f64) -> Html {
             y,
             height,
         } => html! {
-            <rect {class} x={percent(*x)} width={percent(width.max(LEAST))} y={at(*y)} height={at(*height)} />
+            <rect {class} x={percent(*x)} width={percent(width.max(LEAST))} y={at(*y)} height={at(*height)} rx="3" />
         },
-        // Points know no percentages: this picture is stretched to the width, its lines are not.
-        Shape::Lines(lines) => html! {
-            <svg viewBox={format!("0 0 {FULL} {}", at(row_height))} preserveAspectRatio="none">
-                <path {class} d={path(lines, |x, y| (x, y))} stroke-width={mark.tone.thickness()} />
-            </svg>
-        },
+        // Paths cannot use percentages, so a nested SVG stretches them. Their stroke does not scale.
+        Shape::Lines(lines) => {
+            let place = |x, y: f64| match mark.tone {
+                Tone::Grid if y < 0.0 => (x, -GRID_OVERHANG),
+                Tone::Grid if y > row_height => (x, row_height + GRID_OVERHANG),
+                _ => (x, y),
+            };
+            html! {
+                <svg viewBox={format!("0 0 {FULL} {}", at(row_height))} preserveAspectRatio="none">
+                    <path {class} d={path(lines, place)} stroke-width={mark.tone.thickness()} />
+                </svg>
+            }
+        }
         Shape::Dot(x, y) => html! { <circle {class} cx={percent(*x)} cy={at(*y)} r="3.5" /> },
-        Shape::Text { x, y, aside, text } => html! {
-            <text {class} x={percent(*x)} y={at(*y)} dx={at(*aside)} text-anchor={Shape::anchor(*aside)}>
-                { text }
-            </text>
-        },
+        Shape::Text { x, y, aside, text } => {
+            // The outer labels of an axis stay inside the plot.
+            let anchor = match x / FULL {
+                ..0.01 if is_tick => "start",
+                0.96.. if is_tick => "end",
+                _ => Shape::anchor(*aside),
+            };
+            html! { <text {class} x={percent(*x)} y={at(*y)} dx={at(*aside)} text-anchor={anchor}>{ text }</text> }
+        }
     }
 }
 
-/// The hatches of all charts: what no colour alone shall say.
+/// The hatch patterns of all charts, which keep results readable without color.
 pub fn patterns() -> Html {
     let hatch = |(tone, lines): &(Tone, &'static str)| {
         html! {
