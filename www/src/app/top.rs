@@ -29,6 +29,8 @@ pub fn bar(page: Page<'_>) -> Html {
         model.has_cluster() && !matches!(section, Section::Fleet | Section::Start);
     let name = if is_about_cluster {
         cluster_name(model)
+    } else if section == Section::Fleet {
+        "All clusters".to_owned()
     } else {
         "Menu".to_owned()
     };

@@ -156,6 +156,7 @@ questions! {
     texts::Open,
     texts::ToLink,
     topics::Glance,
+    topics::FewestMoves,
 }
 
 questions! {

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::deepen::levels_of;
 use super::{Ask, WorkerCache};
+use crate::report::key_figures::{self, KeyFigure};
 use crate::report::topic;
 
 /// The answer about a topic, by its key; nothing if there is nothing to be said.
@@ -56,6 +57,19 @@ impl Ask for Glance {
             Glance::Next => describe_next(analysis, &mut |part| tell(Some(part))),
             Glance::Runway => describe_runway(analysis),
         }
+    }
+}
+
+/// The number of moves for the overview's placement card.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct FewestMoves;
+
+impl Ask for FewestMoves {
+    type Answer = Option<KeyFigure>;
+
+    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+        let analysis = desk.analysis();
+        Some(key_figures::moves(analysis.answers()?, analysis.moves()?))
     }
 }
 

@@ -6,10 +6,12 @@
 //! | Module | Content |
 //! |---|---|
 //! | [`hosts`] | Host load and simulated failures |
+//! | [`key_figures`] | The figures of the overview's cards |
 //! | [`times`] | VM downtime |
 //! | [`topic`] | Results for one view, built when it opens |
 
 mod hosts;
+pub mod key_figures;
 mod times;
 pub mod topic;
 
@@ -82,6 +84,8 @@ impl From<&Problem> for ProblemText {
 pub struct Answered {
     /// Whether the cluster is safe.
     pub verdict: VerdictText,
+    /// The figures of the overview's cards.
+    pub key_figures: key_figures::KeyFigures,
     /// A row for each check.
     pub checks: Shared<Table>,
     /// The key of the memory basis that the verdict does not use, if the plan supports both.
@@ -162,7 +166,9 @@ impl Answered {
                 MemoryBasis::Configured => MemoryBasis::Consumed,
                 MemoryBasis::Consumed => MemoryBasis::Configured,
             });
+        let headroom = headroom(answers, size);
         Answered {
+            key_figures: key_figures::KeyFigures::new(plan, answers, &verdict.summary, &headroom),
             checks: Shared::new(checks_table(&verdict.summary)),
             other_memory_basis: other_basis.map(|basis| basis.word().key.to_owned()),
             verdict,
@@ -174,7 +180,7 @@ impl Answered {
             noun: loss.noun(1).to_owned(),
             levels: Shared::new(chart_of_levels(answers, levels)),
             survived: Shared::new(survived(answers, levels)),
-            headroom: headroom(answers, size),
+            headroom,
             limit: limit.map_or_else(Vec::new, |limit| {
                 refutation_proof(cluster, limit, usize::MAX)
             }),

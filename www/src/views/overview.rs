@@ -5,21 +5,93 @@ use yew::prelude::*;
 use super::failure::worst_failure;
 use super::fixes::fixes;
 use super::{Page, problems, start, verdict};
+use crate::ask::topics::FewestMoves;
+use crate::browser::worker::{Heard, ask_alone};
+use crate::kit::how::About;
+use crate::kit::{FAILURE, Icon};
+use crate::report::key_figures::{KeyFigure, KeyFigures};
 
 /// The overview.
 pub fn overview(page: Page<'_>) -> Html {
     let plan = page.model.plan();
     let is_empty = plan.hosts.is_empty() && plan.vms.is_empty();
+    // Errors explain why there are no results. Warnings come last.
+    let has_errors = page.model.problems().iter().any(|problem| problem.is_error);
     html! {
         <>
             { verdict::header(page) }
-            { problems(page, "overview") }
+            if has_errors {
+                { problems(page, "overview") }
+            }
             if is_empty {
                 { start::empty_plan(page) }
             }
             if let Some(answers) = page.model.answers() {
                 <div class="split">{ worst_failure(page, answers) }{ fixes(page, answers) }</div>
+                { questions(page, &answers.key_figures) }
+            }
+            if !has_errors {
+                { problems(page, "overview") }
             }
         </>
+    }
+}
+
+fn questions(page: Page<'_>, figures: &KeyFigures) -> Html {
+    let card = |view: &'static str, icon: Icon, title: &'static str, body: Html| {
+        html! {
+            <section class="card key-figure">
+                <h2>{ page.link(view, html! { <>{ icon.html() }<span>{ title }</span>{ Icon::Chevron.html() }</> }) }</h2>
+                { body }
+            </section>
+        }
+    };
+    let placement = figures.placement.as_ref().map_or_else(
+        || card("moves", Icon::Layers, "Placement", html! { <MoveCount /> }),
+        |known| card("placement", Icon::Layers, "Placement", figure(known)),
+    );
+    html! {
+        <div class="cols3">
+            { card("growth", Icon::Shield, "Failover capacity", figure(&figures.capacity)) }
+            { card("migration", Icon::Migrate, "Migration downtime", figure(&figures.downtime)) }
+            { placement }
+        </div>
+    }
+}
+
+fn figure(figure: &KeyFigure) -> Html {
+    html! {
+        <div>
+            <p class="big">{ &figure.value }{ " " }<span>{ &figure.unit }</span></p>
+            <p class="caption">{ &figure.caption }</p>
+        </div>
+    }
+}
+
+/// The fewest moves, which a worker searches for.
+#[component]
+fn MoveCount() -> Html {
+    let about = use_context::<About>();
+    let known = use_state(|| None::<(Option<About>, Option<KeyFigure>)>);
+    {
+        let known = known.setter();
+        use_effect_with(about.clone(), move |about| {
+            let asked = about.clone();
+            let job = ask_alone(
+                FewestMoves,
+                about.as_ref().map(|about| &about.0),
+                move |heard| {
+                    if let Heard::Answer(answer) = heard {
+                        known.set(Some((asked.clone(), answer.flatten())));
+                    }
+                },
+            );
+            move || drop(job)
+        });
+    }
+    match known.as_ref().filter(|(asked, _)| *asked == about) {
+        Some((_, Some(known))) => figure(known),
+        Some((_, None)) => html! { <p class="state soft">{ FAILURE }</p> },
+        None => html! { <p class="state soft">{ "Calculating…" }</p> },
     }
 }

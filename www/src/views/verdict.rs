@@ -142,11 +142,18 @@ fn tile(page: Page<'_>, check: &Check) -> Html {
         <li class={format!("is-{}", check_class(check.state))} data-check={check.key()}>
             <div><h2>{ check.label() }</h2>{ check_state(check.state) }</div>
             <p class="caption">
-                { without_domain(page.model.answered_plan(), &check.finding) }
+                { without_domain(page.model.answered_plan(), first_sentence(&check.finding)) }
                 { for link.map(|(text, target)| html! { <>{ " " }{ page.link_to(target, text) }</> }) }
             </p>
         </li>
     }
+}
+
+/// The start of a text that an import may have made long. The Checks tab has all of it.
+fn first_sentence(text: &str) -> &str {
+    const SHORT: usize = 100;
+    let end = text.find(". ").filter(|_| text.len() > SHORT);
+    end.map_or(text, |end| &text[..=end])
 }
 
 /// The control that sets what the cluster must survive. It always includes the plan's own target.

@@ -1,0 +1,167 @@
+//! The figures of the overview's cards for failover capacity, migration downtime and placement.
+
+use headroom::advice::moves::Advice;
+use headroom::assess::{Answers, Basis};
+use headroom::base::words::{counted, verb, vms};
+use headroom::migration::VmTimes;
+use headroom::model::Plan;
+use headroom::placement::Answer;
+use headroom::report::migration::rounded_time;
+use headroom::report::utilization::Utilization;
+use headroom::report::{HeadroomText, Loss};
+use headroom::units::count;
+use headroom::{Memory, Summary};
+use serde::{Deserialize, Serialize};
+
+/// A large value, the words beside it and a line below it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeyFigure {
+    pub value: String,
+    pub unit: String,
+    pub caption: String,
+}
+
+impl KeyFigure {
+    fn new(value: impl Into<String>, unit: &str, caption: impl Into<String>) -> KeyFigure {
+        KeyFigure {
+            value: value.into(),
+            unit: unit.to_owned(),
+            caption: caption.into(),
+        }
+    }
+}
+
+/// The figures that come with the verdict.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeyFigures {
+    pub capacity: KeyFigure,
+    pub downtime: KeyFigure,
+    /// `None` if the figure needs the search for the fewest moves.
+    pub placement: Option<KeyFigure>,
+}
+
+impl KeyFigures {
+    pub(super) fn new(
+        plan: &Plan,
+        answers: &Answers,
+        summary: &Summary,
+        headroom: &HeadroomText,
+    ) -> KeyFigures {
+        KeyFigures {
+            capacity: capacity(answers, summary.status.recovers().then_some(headroom)),
+            downtime: downtime(plan, &answers.migration),
+            placement: match (&answers.planned, answers.basis) {
+                (Answer::Impossible(_), _) => Some(impossible()),
+                (Answer::Placed(_), Basis::Planned | Basis::Completed(_)) => Some(assumed(answers)),
+                _ => None,
+            },
+        }
+    }
+}
+
+/// Headroom is mentioned only for a cluster that recovers, where it cannot contradict the status.
+fn capacity(answers: &Answers, headroom: Option<&HeadroomText>) -> KeyFigure {
+    let cluster = &answers.cluster;
+    let usage = Utilization::new(cluster);
+    let Some(percent) = usage.percent() else {
+        return KeyFigure::new("No host", "would remain", "The target includes every host.");
+    };
+    let gib = Memory::from_gib(1).kib();
+    let needed = count(usage.needed_kib.unsigned_abs().div_ceil(gib));
+    let available = count(usage.available_kib.unsigned_abs() / gib);
+    let reserve = Loss::of(cluster).counted(u64::from(cluster.failures));
+    let mut caption = format!("{needed} of {available} GiB, with {reserve} in reserve.");
+    if let Some(headroom) = headroom.filter(|_| answers.headroom.at_least > 0) {
+        let more = if headroom.number == "1" { "VM" } else { "VMs" };
+        caption += &format!(" Headroom: {} {more}.", headroom.number);
+    }
+    let unit = format!("of N+{} memory is in use", cluster.failures);
+    KeyFigure::new(format!("{percent}%"), &unit, caption)
+}
+
+/// The longest downtimes of any VM.
+fn downtime(plan: &Plan, times: &[VmTimes]) -> KeyFigure {
+    let groups = plan
+        .vms
+        .iter()
+        .zip(times)
+        .filter(|(group, _)| group.count > 0);
+    let times = groups.map(|(_, times)| times);
+    let live = times
+        .clone()
+        .filter_map(|vm| Some(vm.live?.times()?.downtime));
+    let quick = times
+        .clone()
+        .filter_map(|vm| Some(vm.quick.as_ref().ok()?.downtime()));
+    let outage = times
+        .clone()
+        .filter_map(|vm| Some(vm.unplanned.as_ref().ok()?.total()));
+    let mut caption = outage.max().map_or_else(String::new, |time| {
+        format!("About {} after a host failure. ", rounded_time(time))
+    });
+    let is_stuck = |vm: &VmTimes| vm.live.is_some_and(|live| live.times().is_none());
+    caption += if times.clone().any(is_stuck) {
+        "Some live migrations do not finish."
+    } else {
+        "Estimates for the slowest VM."
+    };
+    match (live.max(), quick.max()) {
+        (Some(time), _) => KeyFigure::new(rounded_time(time), "in a live migration", caption),
+        (None, Some(time)) => KeyFigure::new(rounded_time(time), "in a quick migration", caption),
+        (None, None) => KeyFigure::new("No VM", "can migrate", caption),
+    }
+}
+
+fn impossible() -> KeyFigure {
+    KeyFigure::new("None", "meets the target", "Moving VMs is not enough.")
+}
+
+fn assumed(answers: &Answers) -> KeyFigure {
+    let placed = match answers.basis {
+        Basis::Completed(number) => u64::from(number),
+        _ => answers.cluster.vms.len() as u64,
+    };
+    let caption = "The status assumes this placement. Enter the current hosts to check yours.";
+    KeyFigure::new(vms(placed), "placed by Headroom", caption)
+}
+
+/// The placement figure from the fewest moves.
+pub fn moves(answers: &Answers, advice: &Advice) -> KeyFigure {
+    let cluster = &answers.cluster;
+    match advice {
+        Advice::Safe => KeyFigure::new(
+            "0 moves",
+            "needed for capacity",
+            "The VMs fit where they run now.",
+        ),
+        Advice::Moves(moves) => {
+            let mut units: Vec<_> = moves
+                .steps
+                .iter()
+                .chain(&moves.stuck)
+                .map(|step| step.unit)
+                .collect();
+            let number = units.len() as u64;
+            headroom::base::sorting::sort_by(&mut units, Ord::cmp);
+            units.dedup();
+            let moved: usize = units.iter().map(|unit| cluster.unit(*unit).vms.len()).sum();
+            let others = cluster.vms.len().saturating_sub(moved) as u64;
+            let caption = format!(
+                "{} {} in place.",
+                counted(others, "other VM", "other VMs"),
+                verb(others, "stay")
+            );
+            KeyFigure::new(
+                counted(number, "move", "moves"),
+                "until all VMs can fail over",
+                caption,
+            )
+        }
+        Advice::Impossible(_) => impossible(),
+        Advice::NotKnown { .. } | Advice::NotFound { .. } => KeyFigure::new(
+            "Not found",
+            "",
+            "The search found no moves that meet the target.",
+        ),
+    }
+}
