@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::deepen::levels_of;
 use super::{Ask, WorkerCache};
 use crate::report::key_figures::{self, KeyFigure};
-use crate::report::topic;
+use crate::report::{short_names, topic};
 
 /// The answer about a topic, by its key; nothing if there is nothing to be said.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,7 +24,9 @@ impl Ask for Topic {
 
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis();
-        topic::of_page(analysis.plan(), &self.0).or_else(|| describe(analysis, &self.0))
+        let plan = analysis.plan();
+        let text = topic::of_page(plan, &self.0).or_else(|| describe(analysis, &self.0));
+        text.map(|text| short_names::section(plan, text))
     }
 }
 
@@ -53,8 +55,11 @@ impl Ask for Glance {
 
     fn answer(self, desk: &mut WorkerCache, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis();
+        let shorten = |text| short_names::section(analysis.plan(), text);
         match self {
-            Glance::Next => describe_next(analysis, &mut |part| tell(Some(part))),
+            Glance::Next => {
+                describe_next(analysis, &mut |part| tell(Some(shorten(part)))).map(shorten)
+            }
             Glance::Runway => describe_runway(analysis),
         }
     }

@@ -4,39 +4,43 @@
 
 pub mod table;
 
+use headroom::base::words::counted;
 use headroom::chart::Drawing;
 use headroom::report::blocks::{self, Block, Table, TextSection};
 use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
 use super::chart::Chart;
-use super::{Shared, status};
+use super::{Shared, toned};
 use table::{DataTable, Paper};
 
-/// An answer that was taken apart into what is drawn by itself.
+/// How many characters of consecutive notes are shown before the remaining notes are folded.
+const MAX_NOTE_CHARS: usize = 320;
+
+/// A [`TextSection`] whose large parts are shared between components.
 #[derive(Debug, PartialEq)]
 pub struct Answer {
-    /// What is proved; empty: the heading around it says so.
+    /// The result. It is empty if the card's heading states it.
     pub headline: String,
-    /// Everything else, in this order.
+    /// The evidence, in order.
     pub pieces: Vec<Piece>,
 }
 
 /// A part of an answer.
-#[derive(Debug, PartialEq)]
+#[derive(Debug, Clone, PartialEq)]
 pub enum Piece {
-    /// A remark.
+    /// A note.
     Note(String),
-    /// Figures.
+    /// A table.
     Table(Shared<Table>),
     /// A chart.
     Picture(Shared<Drawing>),
-    /// What is shown when it is asked for.
+    /// A title, and content that is shown on demand.
     Details(String, Shared<Vec<Piece>>),
 }
 
 impl Answer {
-    /// The first picture, or else the first table.
+    /// The first chart, or else the first table.
     pub fn picture(&self) -> Html {
         let first = |is_it: fn(&&Piece) -> bool| self.pieces.iter().find(is_it);
         let picture = first(|piece| matches!(piece, Piece::Picture(_)));
@@ -44,19 +48,35 @@ impl Answer {
         shown.map(piece).unwrap_or_default()
     }
 
-    /// What else can be done beside what the headline says: so many rows of the first table, each with what it gives.
-    pub fn others(&self, most: usize) -> Html {
+    /// The headline and the first chart, with everything else folded.
+    pub fn lead(&self) -> Html {
+        let mut rest = self.pieces.clone();
+        let chart = (rest.iter()).position(|piece| matches!(piece, Piece::Picture(_)));
+        let chart = chart.map(|at| piece(&rest.remove(at)));
+        html! {
+            <>
+                { headline(&self.headline) }
+                { for chart }
+                if !rest.is_empty() {
+                    <Details summary="Details" inside={Shared::new(rest)} />
+                }
+            </>
+        }
+    }
+
+    /// Up to `max` alternatives to the recommended action, each with the status that it leads to.
+    pub fn others(&self, max: usize) -> Html {
         let table = self.pieces.iter().find_map(|piece| match piece {
             Piece::Table(table) => Some(table),
             _ => None,
         });
         let rows = table.iter().flat_map(|table| &table.rows);
-        // The first row says how it is, the second one what the headline says.
-        let others = rows.skip(2).take(most);
+        // The first two rows are the unchanged plan and the recommended action.
+        let others = rows.skip(2).take(max);
         let other = |row: &blocks::Row| {
-            let deed = row.cells.first().map(|cell| cell.text.clone());
-            let gives = row.cells.iter().find_map(|cell| cell.tone).map(status);
-            html! { <li>{ deed }{ " " }{ gives }</li> }
+            let action = row.cells.first().map(|cell| cell.text.clone());
+            let status = (row.cells.iter()).find_map(|cell| Some(toned(cell.tone?, &cell.text)));
+            html! { <li>{ action }{ " " }{ status }</li> }
         };
         html! { <ul class="others">{ for others.map(other) }</ul> }
     }
@@ -64,11 +84,30 @@ impl Answer {
 
 impl From<TextSection> for Answer {
     fn from(text: TextSection) -> Answer {
+        let pieces: Vec<Piece> = text.blocks.into_iter().map(Piece::from).collect();
+        let is_note = |piece: &Piece| matches!(piece, Piece::Note(_));
+        let runs = pieces.chunk_by(|one, next| is_note(one) && is_note(next));
         Answer {
             headline: text.headline,
-            pieces: text.blocks.into_iter().map(Piece::from).collect(),
+            pieces: runs.flat_map(fold_notes).collect(),
         }
     }
+}
+
+/// Folds the notes of a run that exceed [`MAX_NOTE_CHARS`]. The first one always stays.
+fn fold_notes(run: &[Piece]) -> Vec<Piece> {
+    let mut chars = 0;
+    let fitting = run.iter().take_while(|piece| {
+        if let Piece::Note(text) = piece {
+            chars += text.chars().count();
+        }
+        chars <= MAX_NOTE_CHARS
+    });
+    let (shown, folded) = run.split_at(fitting.count().max(1));
+    let summary = counted(folded.len() as u64, "more note", "more notes");
+    let folded =
+        (!folded.is_empty()).then(|| Piece::Details(summary, Shared::new(folded.to_vec())));
+    shown.iter().cloned().chain(folded).collect()
 }
 
 impl From<Block> for Piece {
@@ -87,13 +126,16 @@ impl From<Block> for Piece {
 
 /// The whole answer.
 pub fn answer(answer: &Answer) -> Html {
+    html! { <>{ headline(&answer.headline) }{ pieces(&answer.pieces) }</> }
+}
+
+/// A headline with its first sentence as the lead.
+pub fn headline(text: &str) -> Html {
+    let (lead, rest) = text.split_at(text.find(". ").map_or(text.len(), |at| at + 1));
     html! {
-        <>
-            if !answer.headline.is_empty() {
-                <p class="takeaway">{ &answer.headline }</p>
-            }
-            { pieces(&answer.pieces) }
-        </>
+        if !text.is_empty() {
+            <p class="takeaway"><strong>{ lead.to_owned() }</strong>{ rest.to_owned() }</p>
+        }
     }
 }
 
@@ -104,7 +146,7 @@ pub fn pieces(all: &[Piece]) -> Html {
 
 fn piece(piece: &Piece) -> Html {
     match piece {
-        Piece::Note(text) => html! { <p class="soft">{ text }</p> },
+        Piece::Note(text) => html! { <p class="remark soft">{ text }</p> },
         Piece::Table(table) => html! { <DataTable table={table.clone()} /> },
         Piece::Picture(drawing) => html! { <Chart drawing={drawing.clone()} /> },
         Piece::Details(summary, inside) => html! {
@@ -113,19 +155,19 @@ fn piece(piece: &Piece) -> Html {
     }
 }
 
-/// What is shown when it is asked for.
+/// Content that is shown on demand.
 #[derive(Properties, PartialEq)]
 pub struct DetailsProps {
-    /// What there is to be seen.
+    /// The title.
     pub summary: AttrValue,
-    /// What is shown then.
+    /// The content.
     pub inside: Shared<Vec<Piece>>,
-    /// Of details with the same name only one is open.
+    /// Opening these details closes others with the same name.
     #[prop_or_default]
     pub name: Option<AttrValue>,
 }
 
-/// Details, which are drawn when they are opened: a table may have some in each row.
+/// Details that are rendered only when open, because a table may have some in every row.
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
     let is_open = use_state(|| false);
@@ -146,19 +188,19 @@ pub fn Details(props: &DetailsProps) -> Html {
     }
 }
 
-/// Blocks that came with a report, and are few.
+/// Renders a few blocks. Each call clones them.
 pub fn blocks(blocks: &[Block]) -> Html {
     pieces(&inside(blocks))
 }
 
-/// What is in details that came with a report, or with a row of a table.
+/// Converts blocks to the content of [`Details`].
 pub fn inside(blocks: &[Block]) -> Shared<Vec<Piece>> {
     Shared::new(blocks.iter().cloned().map(Piece::from).collect())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Answer, answer};
+    use super::{Answer, Piece, answer};
     use crate::kit::Shared;
     use crate::kit::shared;
     use headroom::base::Status;
@@ -175,12 +217,25 @@ mod tests {
         answer(&props.shown)
     }
 
-    /// What a browser is given.
+    /// The HTML of a section.
     fn drawn(text: TextSection) -> String {
         let page = yew::ServerRenderer::<Shown>::with_props(move || Props {
             shown: Shared::new(Answer::from(text)),
         });
         futures::executor::block_on(page.hydratable(false).render())
+    }
+
+    #[test]
+    fn long_runs_of_notes_are_folded_without_losing_any() {
+        let notes = ["a".repeat(400), "b".to_owned(), "c".to_owned()];
+        let folded = Answer::from(TextSection::new(String::new(), notes));
+        let [Piece::Note(_), Piece::Details(summary, rest)] = folded.pieces.as_slice() else {
+            panic!("{folded:?}");
+        };
+        assert_eq!((summary.as_str(), rest.len()), ("2 more notes", 2));
+        let short = TextSection::new(String::new(), ["b".to_owned(), "c".to_owned()]);
+        let pieces = Answer::from(short).pieces;
+        assert!(matches!(pieces[..], [Piece::Note(_), Piece::Note(_)]));
     }
 
     #[test]

@@ -15,20 +15,20 @@ use crate::browser::worker;
 pub struct About(pub Rc<Plan>);
 
 impl PartialEq for About {
-    /// Plans are made once and never changed.
+    /// Plans are immutable, so their address identifies them.
     fn eq(&self, other: &About) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-/// What is to be explained.
+/// The value to explain.
 #[derive(Properties, PartialEq)]
 pub struct HowProps {
-    /// What the number is, for the name of the button.
+    /// The name of the value.
     pub of: AttrValue,
-    /// What the core calls it: see [`headroom::report::explain::about`].
+    /// The key of the derivation. See [`headroom::report::explain::about`].
     pub asked: AttrValue,
-    /// Whether the button is a mere question mark, in a row of a table.
+    /// Whether the button is only a question mark, as in a table row.
     #[prop_or_default]
     pub is_short: bool,
 }
@@ -65,7 +65,7 @@ pub fn How(props: &HowProps) -> Html {
             if *is_open {
                 <Dialog title={props.of.clone()} class="derivation" {on_close}>
                     { match &*answer {
-                        None => html! { <p role="status">{ "Calculating…" }</p> },
+                        None => html! { <p class="state" role="status">{ "Calculating…" }</p> },
                         Some(None) => html! { <p role="alert">{ FAILURE }</p> },
                         Some(Some(all)) => all.iter().map(derivation).collect(),
                     } }

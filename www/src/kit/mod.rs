@@ -9,6 +9,8 @@
 //! | [`chart`] | A chart |
 //! | [`table`] | A paginated table |
 //! | [`dialog`] | A modal dialog |
+//! | [`Folded`] | A card that opens on demand |
+//! | [`use_request`] | A worker request with its progress |
 //! | [`how`] | The derivation of a value |
 //! | [`names`] | Shortened names |
 //! | [`shared`] | A shared immutable value |
@@ -19,9 +21,11 @@ mod card;
 pub mod chart;
 mod controls;
 pub mod dialog;
+mod folded;
 pub mod how;
 mod icon;
 pub mod names;
+mod request;
 pub mod shared;
 mod state;
 pub mod window;
@@ -32,8 +36,10 @@ pub use answer::{Answer, answer, table};
 pub use card::{Card, empty_state, facts, note, section};
 pub use controls::{Segment, meter, segmented};
 pub use dialog::Dialog;
+pub use folded::Folded;
 pub use how::How;
 pub use icon::Icon;
+pub use request::{Requested, use_request};
 pub use shared::Shared;
 pub use state::{check_class, check_icon, check_state, icon, pill, status, status_pill, toned};
 

@@ -49,7 +49,7 @@ fn same(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> u
 }
 
 /// The domain that the names of all hosts end with, including its leading dot. Addresses have none.
-fn shared_domain(plan: &Plan) -> Option<&str> {
+pub fn shared_domain(plan: &Plan) -> Option<&str> {
     let domain_of = |name: &str| name.find('.').filter(|dot| *dot > 0);
     let first = &plan.hosts.first()?.name;
     let domain = &first[domain_of(first)?..];

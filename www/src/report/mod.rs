@@ -7,11 +7,13 @@
 //! |---|---|
 //! | [`hosts`] | Host load and simulated failures |
 //! | [`key_figures`] | The figures of the overview's cards |
+//! | [`short_names`] | Host names without their shared domain |
 //! | [`times`] | VM downtime |
 //! | [`topic`] | Results for one view, built when it opens |
 
 mod hosts;
 pub mod key_figures;
+pub mod short_names;
 mod times;
 pub mod topic;
 

@@ -12,23 +12,23 @@ use yew::prelude::*;
 
 use super::{Details, inside};
 use crate::kit::how::About;
-use crate::kit::{How, Shared, icon};
+use crate::kit::{How, Icon, Shared, toned};
 
-/// Columns that a telephone has room for.
-const FITS: usize = 4;
+/// The most columns that fit on a phone.
+const MAX_PHONE_COLUMNS: usize = 4;
 
-/// Rows that are shown at once.
+/// The rows on one page.
 const PAGE: usize = 50;
 
-/// Rows that are shown of what is to be printed.
+/// The rows that the preview of a report shows.
 const FIRST: usize = 8;
 
-/// How much is shown of a view for paper.
+/// The state of a printable view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Paper {
-    /// The first rows: it is looked at on a screen.
+    /// On screen, with the first rows of each table.
     Preview,
-    /// Everything.
+    /// Being printed, with every row.
     Printed,
 }
 
@@ -43,16 +43,16 @@ pub struct RowInput {
     pub input: Callback<Row, Html>,
 }
 
-/// What becomes of a row that says what can be done, when it is pressed.
+/// The context that receives the change of a row when its button is pressed.
 #[derive(Clone, PartialEq)]
 pub struct Applies(pub Callback<Applied>);
 
-/// Something that is to be done.
+/// A proposed change.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Applied {
-    /// The plan that the answer is about.
+    /// The plan for which the change was calculated.
     pub before: Rc<Plan>,
-    /// The plan in which it is done.
+    /// The plan with the change.
     pub after: Rc<Plan>,
 }
 
@@ -61,20 +61,25 @@ pub struct Applied {
 pub struct DataTableProps {
     /// The table.
     pub table: Shared<Table>,
+    /// The rows on one page. Longer tables get a search field.
+    #[prop_or(PAGE)]
+    pub page_size: usize,
 }
 
-/// A table that scrolls sideways by itself. The first column names the row.
+/// A table that scrolls sideways inside its frame. The first column names the row.
 #[component]
 pub fn DataTable(props: &DataTableProps) -> Html {
+    let size = props.page_size.max(1);
+    let numeric = use_memo(props.table.clone(), |table| numeric_columns(table));
     let table = &*props.table;
     let page = use_state(|| 0_usize);
     let wanted = use_state(String::new);
     let paper = use_context::<Paper>();
     let found = found(table, &wanted);
-    let last_page = found.len().saturating_sub(1) / PAGE;
+    let last_page = found.len().saturating_sub(1) / size;
     let shown_page = (*page).min(last_page);
     let (from, most) = match paper {
-        None => (shown_page * PAGE, PAGE),
+        None => (shown_page * size, size),
         Some(Paper::Preview) => (0, FIRST),
         Some(Paper::Printed) => (0, found.len()),
     };
@@ -86,8 +91,8 @@ pub fn DataTable(props: &DataTableProps) -> Html {
     let applies = applies.filter(|_| can_be_done);
     let more = [has_how, input.is_some(), applies.is_some()];
     let is_long = |row: &Row| row.cells.iter().any(is_long);
-    let is_wide =
-        table.heads.len() > FITS || (table.heads.len() > 2 && table.rows.iter().any(is_long));
+    let is_wide = table.heads.len() > MAX_PHONE_COLUMNS
+        || (table.heads.len() > 2 && table.rows.iter().any(is_long));
     let columns = table.heads.len() + more.into_iter().filter(|is_there| *is_there).count();
     let button = |at: usize| {
         let (applies, about) = applies.as_ref()?;
@@ -101,15 +106,27 @@ pub fn DataTable(props: &DataTableProps) -> Html {
         wanted.set(event.target_unchecked_into::<HtmlInputElement>().value());
         page.set(0);
     });
+    let is_paged = paper.is_none() && table.rows.len() > size;
+    let head = |(head, is_numeric): (&String, &bool)| {
+        html! { <th scope="col" class={is_numeric.then_some("is-number")}>{ head }</th> }
+    };
     html! {
-        <>
+        <div class="data-table">
+            <div class="table-bar">
+                <p>{ &table.caption }</p>
+                if is_paged {
+                    <label class="table-search no-print">
+                        { Icon::Search.html() }
+                        <input type="search" aria-label="Find" placeholder="Find" oninput={search} />
+                    </label>
+                }
+            </div>
             <div class={classes!("table", is_wide.then_some("wide"))} role="group" aria-label={table.caption.clone()} tabindex="0">
-                // Said once more where it is shown as lines: browsers forget what elements are that are no cells to see.
-                <table role="table">
-                    <caption>{ &table.caption }</caption>
+                // The roles are explicit, because browsers drop them when a phone shows cells as blocks.
+                <table role="table" aria-label={table.caption.clone()}>
                     <thead>
                         <tr>
-                            { for table.heads.iter().map(|head| html! { <th scope="col">{ head }</th> }) }
+                            { for table.heads.iter().zip(numeric.iter()).map(head) }
                             if has_how {
                                 <th scope="col" class="no-print">{ "Method" }</th>
                             }
@@ -123,7 +140,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                     </thead>
                     <tbody>
                         { for found.iter().skip(from).take(most).map(|at| {
-                            row(&table.rows[*at], table, columns, input.as_ref(), button(*at))
+                            row(&table.rows[*at], (table, &numeric), columns, input.as_ref(), button(*at))
                         }) }
                     </tbody>
                 </table>
@@ -133,14 +150,33 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                     { format!("Showing the first {FIRST} of {} rows. All rows are printed.", count(table.rows.len() as u64)) }
                 </p>
             }
-            if paper.is_none() && table.rows.len() > PAGE {
+            if is_paged {
                 <div class="pager no-print">
-                    <label>{ "Find " }<input type="search" oninput={search} /></label>
-                    <Pager of={table.rows.len()} found={found.len()} page={shown_page} {go} />
+                    <Pager of={table.rows.len()} found={found.len()} page={shown_page} {size} {go} />
                 </div>
             }
-        </>
+        </div>
     }
+}
+
+/// For each column, whether it is right-aligned: its cells are short, and most start with a number.
+fn numeric_columns(table: &Table) -> Vec<bool> {
+    let is_numeric = |column: usize| {
+        let cells = table.rows.iter().filter_map(|row| row.cells.get(column));
+        let cells = cells.filter(|cell| cell.text.chars().any(char::is_alphanumeric));
+        let starts_with_number = |cell: &&Cell| {
+            let text = cell
+                .text
+                .trim_start_matches(['+', '−', '<', '>', '≥', '≤', ' ']);
+            text.starts_with(|first: char| first.is_ascii_digit())
+        };
+        let numbers = cells.clone().filter(starts_with_number).count();
+        !cells.clone().any(is_long) && 2 * numbers > cells.count()
+    };
+    let columns = 0..table.heads.len();
+    columns
+        .map(|column| column > 0 && is_numeric(column))
+        .collect()
 }
 
 /// The rows in which some cell contains a text.
@@ -156,7 +192,7 @@ fn found(table: &Table, wanted: &str) -> Vec<usize> {
         .collect()
 }
 
-/// The button that changes the plan as a row says.
+/// The button that previews the change of a row.
 fn apply(table: &Shared<Table>, at: usize, applies: &Applies, about: &About) -> Html {
     let row = &table.rows[at];
     let (table, applies, about) = (table.clone(), applies.0.clone(), about.0.clone());
@@ -171,14 +207,14 @@ fn apply(table: &Shared<Table>, at: usize, applies: &Applies, about: &About) -> 
     let name = row.cells.first().map_or("", |cell| &cell.text);
     html! {
         if row.changed.is_some() {
-            <button type="button" aria-label={format!("Apply: {name}")} {onclick}>{ "Apply" }</button>
+            <button type="button" aria-label={format!("Preview: {name}")} {onclick}>{ "Preview" }</button>
         }
     }
 }
 
 fn row(
     row: &Row,
-    table: &Table,
+    (table, numeric): (&Table, &[bool]),
     columns: usize,
     input: Option<&RowInput>,
     button: Option<Html>,
@@ -192,7 +228,10 @@ fn row(
         .map(|(position, shown)| match position {
             0 => html! { <th scope="row" role="rowheader">{ cell(shown) }</th> },
             _ => html! {
-                <td role="cell" data-head={table.heads.get(position).cloned()} class={is_long(shown).then_some("long")}>{ cell(shown) }</td>
+                <td role="cell" data-head={table.heads.get(position).cloned()}
+                    class={classes!(is_long(shown).then_some("long"), (numeric.get(position) == Some(&true)).then_some("is-number"))}>
+                    { cell(shown) }
+                </td>
             },
         });
     html! {
@@ -212,7 +251,7 @@ fn row(
                 }
             </tr>
             if let Some(details) = &row.details {
-                <tr role="row">
+                <tr role="row" class="more">
                     <td role="cell" colspan={columns.to_string()}>
                         <Details summary={details.summary.clone()} inside={inside(&details.blocks)} name={table.caption.clone()} />
                     </td>
@@ -222,7 +261,7 @@ fn row(
     }
 }
 
-/// Whether a cell holds a sentence, which needs some width to be read.
+/// Whether a cell contains a sentence, which needs a minimum width.
 fn is_long(cell: &Cell) -> bool {
     const SENTENCE: usize = 30;
     cell.text.chars().count() > SENTENCE
@@ -232,7 +271,7 @@ fn cell(cell: &Cell) -> Html {
     html! {
         <>
             if let Some(tone) = cell.tone {
-                <span class={classes!("status", tone.key())}>{ icon(tone) }{ &cell.text }</span>
+                { toned(tone, &cell.text) }
             } else {
                 { &cell.text }
             }
@@ -243,25 +282,27 @@ fn cell(cell: &Cell) -> Html {
     }
 }
 
-/// Where one is in a long table.
+/// The position in a long table.
 #[derive(Properties, PartialEq)]
 struct PagerProps {
-    /// Rows in all.
+    /// All rows.
     of: usize,
-    /// Rows that were searched for.
+    /// The rows that match the search.
     found: usize,
     /// The page, from 0.
     page: usize,
-    /// Goes to another page.
+    /// The rows on one page.
+    size: usize,
+    /// Opens another page.
     go: Callback<usize>,
 }
 
-/// What is shown of a long table, and how to get to the rest.
+/// The range of shown rows, with buttons for the adjacent pages.
 #[component]
 fn Pager(props: &PagerProps) -> Html {
     let (of, found, page) = (props.of, props.found, props.page);
-    let first = page * PAGE;
-    let last = (first + PAGE).min(found);
+    let first = page * props.size;
+    let last = (first + props.size).min(found);
     let text = match found {
         0 => format!("No matches in {} rows.", count(of as u64)),
         _ => format!(
@@ -279,10 +320,28 @@ fn Pager(props: &PagerProps) -> Html {
     html! {
         <>
             <output>{ text }</output>
-            if found > PAGE {
+            if found > props.size {
                 <button type="button" disabled={page == 0} onclick={to(page.saturating_sub(1))}>{ "Previous" }</button>
                 <button type="button" disabled={last >= found} onclick={to(page + 1)}>{ "Next" }</button>
             }
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Table, numeric_columns};
+
+    #[test]
+    fn only_columns_of_short_numbers_are_right_aligned() {
+        let sentence = "2 VMs cannot restart after this failure.";
+        let rows = [
+            ["1", "12 GiB", "esx-01", sentence],
+            ["2", "–", "esx-02", sentence],
+            ["3", "+4 GiB", "3par", sentence],
+        ];
+        let rows = rows.map(|row| row.map(str::to_owned).to_vec());
+        let table = Table::new("", ["Step", "Memory", "Host", "Result"], rows);
+        assert_eq!(numeric_columns(&table), [false, true, false, false]);
     }
 }

@@ -1,0 +1,59 @@
+//! A card whose content is rendered, and therefore calculated, only when it is opened.
+
+use web_sys::HtmlDetailsElement;
+use yew::prelude::*;
+
+use super::Icon;
+use super::table::Paper;
+
+/// The content of a folded card.
+#[derive(Properties, PartialEq)]
+pub struct FoldedProps {
+    /// The heading.
+    pub title: AttrValue,
+    /// A line that describes the content.
+    #[prop_or_default]
+    pub subtitle: AttrValue,
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
+    pub children: Html,
+}
+
+/// A card that opens on demand. Reports show it open.
+#[component]
+pub fn Folded(props: &FoldedProps) -> Html {
+    let is_open = use_state(|| false);
+    let is_report = use_context::<Paper>().is_some();
+    let heading = html! {
+        <div>
+            <h2>{ &props.title }</h2>
+            if !props.subtitle.is_empty() {
+                <span class="caption">{ &props.subtitle }</span>
+            }
+        </div>
+    };
+    if is_report {
+        return html! {
+            <section id={props.id.clone()} class="topic">
+                <div class="heading">{ heading }</div>
+                { props.children.clone() }
+            </section>
+        };
+    }
+    let ontoggle = {
+        let is_open = is_open.setter();
+        Callback::from(move |event: Event| {
+            is_open.set(event.target_unchecked_into::<HtmlDetailsElement>().open());
+        })
+    };
+    html! {
+        <section id={props.id.clone()} class="card folded">
+            <details {ontoggle}>
+                <summary>{ heading }{ Icon::Dropdown.html() }</summary>
+                if *is_open {
+                    <div class="folded-content">{ props.children.clone() }</div>
+                }
+            </details>
+        </section>
+    }
+}
