@@ -218,6 +218,7 @@ export const ROUTES = {
   'plan/network': ['Inventory', 'Network'],
   'plan/policy': ['Inventory', 'Policy'],
   'plan/notes': ['Inventory', 'Import notes'],
+  preview: [],
   short: [],
   report: [],
   present: [],

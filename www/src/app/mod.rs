@@ -5,6 +5,7 @@
 //! | [`opening`] | Loads the initial plan and later external input |
 //! | [`answering`] | Schedules the assessment of each plan |
 //! | [`judging`] | Assesses the clusters of an inventory |
+//! | [`proposing`] | Assesses the proposal and keeps it in the URL |
 //! | [`keep`] | Saves the plan to local storage or the URL |
 //! | [`navigation`], [`top`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
@@ -14,6 +15,7 @@ mod keep;
 mod navigation;
 mod notices;
 mod opening;
+mod proposing;
 mod top;
 
 use std::rc::Rc;
@@ -64,6 +66,7 @@ pub fn App(props: &AppProps) -> Html {
     let dispatch = use_callback((), move |action: Action, ()| dispatcher.dispatch(action));
     let keeper = keep::use_keeping(&model, &dispatch);
     answering::use_answers(&model, &dispatch);
+    proposing::use_proposal(&model, &dispatch);
     judging::use_judging(&model, &dispatch);
     notices::use_passing(&model.notices, &dispatch);
     use_effect_with(model.look.clone(), address::show);

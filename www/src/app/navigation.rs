@@ -6,8 +6,8 @@ use yew::prelude::*;
 use crate::browser::page::follow_arrows;
 use crate::kit::{Icon, stop};
 use crate::page::Page;
-use crate::views::problems;
 use crate::views::routes::{self, Route, Section};
+use crate::views::{problems, proposal_banner};
 
 /// The entries of a first visit, by the key of their view.
 const TASKS: [(&str, &str, Icon); 4] = [
@@ -122,6 +122,7 @@ pub fn view(page: Page<'_>) -> Html {
     let has_problems = route.needs_cluster && route.section != Section::Overview;
     html! {
         <>
+            <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>
             <div><div key={route.key} {class} id="view">
                 { listed(has_problems && !is_form).unwrap_or_default() }

@@ -1,4 +1,4 @@
-//! Notifications, and the banners for shared plans and what-if changes.
+//! Notifications, and the banner for shared plans.
 
 use std::rc::Rc;
 
@@ -33,9 +33,6 @@ pub fn notices(page: Page<'_>) -> Html {
         <div class="notices">
             if model.is_shared() {
                 { shared_banner(page) }
-            }
-            if model.is_trial() {
-                { trial(page) }
             }
             <div role="status">
                 { for model.notices.iter().enumerate().next_back().map(|(at, notice)| one(page, at, notice)) }
@@ -103,17 +100,6 @@ fn on_offer(page: Page<'_>, offer: Offer, at: usize) -> Callback<MouseEvent> {
             let plan = Rc::new(example::plan());
             dispatch.emit(Action::Open(plan, notice.offering(Offer::Undo)));
         }),
-    }
-}
-
-/// While something is tried out.
-fn trial(page: Page<'_>) -> Html {
-    html! {
-        <section class="notice" aria-label="What-if changes">
-            <p class="notice-text">{ "The results include your what-if changes." }</p>
-            <button type="button" class="primary" onclick={sends(page.dispatch, Action::EndTrial(true))}>{ "Keep" }</button>
-            <button type="button" onclick={sends(page.dispatch, Action::EndTrial(false))}>{ "Reset" }</button>
-        </section>
     }
 }
 

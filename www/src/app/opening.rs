@@ -12,7 +12,7 @@ use crate::ask::{Ask, Listed, Plans};
 use crate::browser::{address, drawn, storage, worker};
 use crate::report::Report;
 use crate::state::open::{Read, Refusal};
-use crate::state::{Action, Start, example};
+use crate::state::{Action, ProposalAction, Start, example};
 
 /// What the address holds besides the view.
 enum Linked {
@@ -33,6 +33,12 @@ fn linked() -> Option<Linked> {
 /// Opens an inventory from the address: with its preview.
 fn import(text: &str) -> Action {
     Action::open_text(&format!("#{text}"), "the inventory in the link")
+}
+
+/// Reads the proposal in the address, if it is a new one.
+fn proposal(has_new_plan: bool) -> Option<Action> {
+    let text = address::new_proposal(has_new_plan)?;
+    Some(Action::Proposal(ProposalAction::Read(text)))
 }
 
 /// Reads what the page opens with, and has it answered.
@@ -57,7 +63,7 @@ pub fn begin(then: impl FnOnce(Start) + 'static) {
                     plan,
                     report,
                     look: address::follow_look(),
-                    then: inventory,
+                    then: inventory.or_else(|| proposal(true)),
                 });
             };
             if plan.is_none()
@@ -103,9 +109,11 @@ pub fn follow_address(dispatch: &Callback<Action>) {
         Some(Linked::Plan(text)) => Some(Open::Link(text)),
         None => None,
     };
+    let proposal = proposal(link.is_some());
     read(link, move |link| {
-        if let Some(link) = link {
-            dispatch.emit(Action::OpenLink(link));
+        let opened = link.map(Action::OpenLink);
+        for action in opened.into_iter().chain(proposal) {
+            dispatch.emit(action);
         }
         dispatch.emit(Action::Look(look));
     });

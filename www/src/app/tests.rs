@@ -180,7 +180,7 @@ fn what_can_be_done_has_a_button_where_it_can_be_applied() {
     let props = |text: TextSection| AnswerProps {
         shown: Shared::new(Answer::from(text)),
     };
-    let buttons = |page: String| page.matches("aria-label=\"Apply: ").count();
+    let buttons = |page: String| page.matches("aria-label=\"Preview: ").count();
     let again = text.clone();
     assert_eq!(buttons(drawn::<Answered>(move || props(again))), 0);
     assert!(buttons(drawn::<Offered>(move || props(text))) > 0);
@@ -232,8 +232,9 @@ fn each_row_that_is_applied_keeps_its_promise() {
                 after: Rc::new(*after),
             });
             let applied = model.clone().reduce(done);
-            let effort = Effort::THOROUGH.to_decide(applied.plan());
-            let answers = assess(applied.plan(), effort).answers.expect("no errors");
+            let proposed = &applied.proposal().expect("a proposal").plan;
+            let effort = Effort::THOROUGH.to_decide(proposed);
+            let answers = assess(proposed, effort).answers.expect("no errors");
             let promised = row.texts().join(" | ").to_lowercase();
             let summary = answers.summary();
             let verdict = format!("{}: {}", summary.label, summary.headline).to_lowercase();
@@ -250,24 +251,6 @@ fn each_row_that_is_applied_keeps_its_promise() {
             );
         }
     }
-}
-
-#[test]
-fn what_is_done_is_one_step_of_undo_and_belongs_to_its_plan() {
-    let model = Rc::new(state::start(&start("")));
-    let mut changed = example::plan();
-    changed.policy.tolerate = Some(2);
-    let done = Action::Apply(Applied {
-        before: model.plan().clone(),
-        after: Rc::new(changed.clone()),
-    });
-    let applied = model.clone().reduce(done.clone());
-    assert_eq!(**applied.plan(), changed);
-    assert_eq!(applied.clone().reduce(Action::Undo).plan(), model.plan());
-    // The list was about the plan before.
-    let refused = applied.reduce(done);
-    assert_eq!(**refused.plan(), changed);
-    assert_eq!(refused.notices.len(), 1);
 }
 
 #[derive(Properties, PartialEq)]

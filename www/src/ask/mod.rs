@@ -8,6 +8,7 @@
 //! | [`assess`] | The verdict and simulated failures |
 //! | [`carry`] | Moving or pinning a VM |
 //! | [`deepen`] | Results that the first assessment left open |
+//! | [`fixes`], [`proposal_link`] | Ranked fixes, and the preview, scripts and link of a proposal |
 //! | [`pairs`] | Failures of host pairs |
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`texts`] | Links, plan files and exports |
@@ -26,10 +27,12 @@ pub mod assess;
 pub mod carry;
 pub mod deepen;
 pub mod desk;
+pub mod fixes;
 pub mod fleet;
 pub mod inventory;
 pub mod learn;
 pub mod pairs;
+pub mod proposal_link;
 mod tables;
 pub mod texts;
 pub mod topics;
@@ -151,8 +154,13 @@ questions! {
     carry::Beside,
     deepen::Deepen,
     deepen::TakeOver,
+    fixes::FindFixes,
+    fixes::AssessProposal,
     fleet::Judge,
     fleet::JudgeAll,
+    proposal_link::ReadProposal,
+    proposal_link::ToSharedLink,
+    proposal_link::WriteProposal,
     texts::Open,
     texts::ToLink,
     topics::Glance,
@@ -168,6 +176,7 @@ questions! {
     topics::Effect,
     topics::Compare,
     texts::ToExport,
+    fixes::ToScript,
     learn::Learn,
     inventory::CompareSlots,
 }

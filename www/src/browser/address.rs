@@ -3,7 +3,8 @@
 //! `#PLAN&/outage&failed=10,11` shows the Outage view of the linked plan with the tenth and
 //! eleventh hosts down. Every part is optional. Views therefore survive a reload, appear in links
 //! and work with the Back button. A calculator adds its inputs after its view, as in
-//! `#/calculator&memory=64`.
+//! `#/calculator&memory=64`. A proposed change follows the plan, as in `#PLAN&proposal=…&/preview`;
+//! [`crate::ask::proposal_link`] defines its text.
 
 use std::cell::RefCell;
 
@@ -16,6 +17,8 @@ use crate::state::Look;
 struct Address {
     /// The text of a shared plan.
     plan: Option<String>,
+    /// The text of a proposed change.
+    proposal: Option<String>,
     look: Look,
 }
 
@@ -24,6 +27,10 @@ thread_local! {
     static KNOWN: RefCell<Option<String>> = const { RefCell::new(None) };
     /// What the page last read from the address, or wrote there.
     static FOLLOWED: RefCell<Look> = RefCell::default();
+    /// The proposal that belongs in the address.
+    static PROPOSAL: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Every proposal that was in the address. The Back button must not reopen one of them.
+    static PAST_PROPOSALS: RefCell<Vec<String>> = RefCell::default();
 }
 
 impl Address {
@@ -33,6 +40,8 @@ impl Address {
             let has_view = !address.look.view.is_empty();
             if let Some(view) = part.strip_prefix('/') {
                 address.look.view = view.to_owned();
+            } else if let Some(text) = part.strip_prefix("proposal=") {
+                address.proposal = Some(text.to_owned());
             } else if let Some(hosts) = part.strip_prefix("failed=") {
                 let hosts = hosts.split(',').filter_map(|host| host.parse().ok());
                 address.look.failed = hosts.collect();
@@ -59,7 +68,13 @@ impl Address {
         let view = (!view.is_empty()).then(|| format!("/{view}"));
         let failed = (!failed.is_empty()).then(|| format!("failed={}", failed.join(",")));
         let params = params.iter().map(|(name, value)| format!("{name}={value}"));
-        let parts = [self.plan.clone(), view, failed].into_iter().flatten();
+        let proposal = self
+            .proposal
+            .as_ref()
+            .map(|text| format!("proposal={text}"));
+        let parts = [self.plan.clone(), proposal, view, failed]
+            .into_iter()
+            .flatten();
         parts.chain(params).collect::<Vec<_>>().join("&")
     }
 
@@ -94,10 +109,44 @@ pub fn page() -> String {
     href.split('#').next().unwrap_or_default().to_owned()
 }
 
-/// The link to the plan in this text, with the present view and simulated failures.
-pub fn link(plan: &str) -> String {
-    let (plan, look) = (Some(plan.to_owned()), look());
-    format!("{}#{}", page(), Address { plan, look }.fragment())
+/// The link with this text of a plan and its proposal, the present view and simulated failures.
+pub fn link(shared: &str) -> String {
+    let address = Address {
+        look: look(),
+        ..Address::parse(shared)
+    };
+    format!("{}#{}", page(), address.fragment())
+}
+
+/// The text of a proposal that has to be opened. Otherwise the address keeps the open proposal,
+/// unless it has a new plan.
+pub fn new_proposal(has_new_plan: bool) -> Option<String> {
+    let is_new = |text: &String| PAST_PROPOSALS.with_borrow(|past| !past.contains(text));
+    let text = Address::present().proposal;
+    let text = text.filter(|text| has_new_plan || is_new(text));
+    let open = || PROPOSAL.with_borrow(Clone::clone).filter(|_| !has_new_plan);
+    keep_proposal(text.clone().or_else(open));
+    text
+}
+
+/// Puts this proposal in the address, or none. A link that the user has just entered is left alone.
+pub fn keep_proposal(proposal: Option<String>) {
+    if has_new_plan() {
+        return;
+    }
+    PAST_PROPOSALS.with_borrow_mut(|past| {
+        let new = proposal.as_ref().filter(|text| !past.contains(text));
+        past.extend(new.cloned());
+    });
+    PROPOSAL.set(proposal.clone());
+    let present = Address::present();
+    if present.proposal != proposal {
+        Address {
+            proposal,
+            ..present
+        }
+        .write(false);
+    }
 }
 
 /// The text of a shared plan; `None`: there is none.
@@ -177,6 +226,8 @@ mod tests {
             "/night",
             "failed=10,11",
             "1eJx-_a&/night&failed=3",
+            "1eJx-_a&proposal=1.1eJx-_a..2b&/preview",
+            "proposal=1.1eJx-_a..2b",
             "/calculator&memory=64&link=25",
         ] {
             assert_eq!(Address::parse(text).fragment(), text);

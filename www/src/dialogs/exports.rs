@@ -19,16 +19,19 @@ const NOTHING: &str =
 const NOT_LOADED: &str = "The export could not be loaded. Check your connection and try again.";
 const REFUSED: &str = "The browser refused this action. Save the file instead.";
 
-/// What can be done with a text.
+/// What a button does with an export.
 #[derive(Debug, Clone, Copy, PartialEq)]
-enum Deed {
+enum Command {
     Copy,
     Save,
     Png,
 }
 
-const TEXT: &[Deed] = &[Deed::Copy, Deed::Save];
-const PICTURE: &[Deed] = &[Deed::Save, Deed::Png];
+const TEXT: &[Command] = &[Command::Copy, Command::Save];
+const PICTURE: &[Command] = &[Command::Save, Command::Png];
+
+/// The groups of the dialog, in order.
+const GROUPS: [&str; 4] = ["Documents and tables", "Scripts", "Charts", "Proofs"];
 
 /// The export kinds that are charts.
 const CHARTS: [&str; 12] = [
@@ -46,8 +49,18 @@ const CHARTS: [&str; 12] = [
     "rules",
 ];
 
-/// What can be done with a kind of file: pictures are saved, texts are copied, too.
-fn deeds(kind: &str) -> &'static [Deed] {
+/// The index in [`GROUPS`] of an export kind.
+fn group_of(kind: &str) -> usize {
+    match kind {
+        "moves" | "fewest-moves" | "restart-preferences" => 1,
+        "formula" | "proof" => 3,
+        _ if CHARTS.contains(&kind) => 2,
+        _ => 0,
+    }
+}
+
+/// The buttons of an export kind.
+fn commands(kind: &str) -> &'static [Command] {
     if CHARTS.contains(&kind) {
         PICTURE
     } else {
@@ -55,50 +68,61 @@ fn deeds(kind: &str) -> &'static [Deed] {
     }
 }
 
-/// The dialog with every file.
+/// The dialog with every export.
 #[component]
 pub fn Exports(props: &AboutPlan) -> Html {
-    let said = use_state(String::new);
-    let button = |kind: &'static str, title: &str, deed: Deed| {
-        let words = match deed {
-            Deed::Copy => "Copy",
-            Deed::Save => "Save",
-            Deed::Png => "PNG",
+    let message = use_state(String::new);
+    let button = |kind: &'static str, title: &str, command: Command| {
+        let words = match command {
+            Command::Copy => "Copy",
+            Command::Save if CHARTS.contains(&kind) => "SVG",
+            Command::Save => "Save",
+            Command::Png => "PNG",
         };
-        let (plan, said) = (props.plan.clone(), said.setter());
+        let (plan, message) = (props.plan.clone(), message.setter());
         let onclick = Callback::from(move |_: MouseEvent| {
-            said.set("Working…".to_owned());
-            let said = said.clone();
+            message.set("Working…".to_owned());
+            let message = message.clone();
             request(kind, &plan, move |file| match file {
-                Some(Some(file)) => spawn_local(async move { said.set(done(deed, file).await) }),
-                Some(None) => said.set(NOTHING.to_owned()),
-                None => said.set(NOT_LOADED.to_owned()),
+                Some(Some(file)) => {
+                    spawn_local(async move { message.set(done(command, file).await) })
+                }
+                Some(None) => message.set(NOTHING.to_owned()),
+                None => message.set(NOT_LOADED.to_owned()),
             });
         });
-        html! { <td><button type="button" {onclick} aria-label={format!("{words}: {title}")}>{ words }</button></td> }
+        html! { <button type="button" {onclick} aria-label={format!("{words}: {title}")}>{ words }</button> }
     };
     let row = |(kind, title): &(&'static str, &'static str)| {
         let cells = match unsupported(&props.plan, kind) {
             Some(reason) => {
-                html! { <td colspan="2" class="soft" title={reason}>{ "Not available on this platform" }</td> }
+                html! { <small title={reason}>{ "Not available on this platform" }</small> }
             }
-            None => deeds(kind)
+            None => commands(kind)
                 .iter()
-                .map(|deed| button(kind, title, *deed))
+                .map(|command| button(kind, title, *command))
                 .collect(),
         };
-        html! { <tr><th scope="row">{ *title }</th>{ cells }</tr> }
+        let (name, format) = title.rsplit_once(", ").unwrap_or((title, ""));
+        html! { <li><span>{ name }<small>{ format }</small></span>{ cells }</li> }
     };
-    let (charts, texts): (Vec<_>, Vec<_>) =
-        KINDS.iter().partition(|(kind, _)| CHARTS.contains(kind));
+    let group = |(at, name): (usize, &'static str)| {
+        let kinds = KINDS.iter().filter(|(kind, _)| group_of(kind) == at);
+        html! {
+            <section>
+                <h3>{ name }</h3>
+                if at == group_of("moves") {
+                    <p class="caption">{ "Scripts change your cluster. Read a script and try its dry run first." }</p>
+                }
+                <ul>{ for kinds.map(row) }</ul>
+            </section>
+        }
+    };
     html! {
-        <Dialog title="Export" on_close={props.on_close.clone()}>
-            <p class="soft">
-                { "Scripts change your cluster. Read a script and try its dry run first. \
-                   To print or save as PDF, use a report view." }
-            </p>
-            <table><tbody>{ for texts.into_iter().chain(charts).map(row) }</tbody></table>
-            <form method="dialog" class="dialog-buttons"><button>{ "Close" }</button><output>{ &*said }</output></form>
+        <Dialog title="Export" class="exports" on_close={props.on_close.clone()}>
+            <p class="soft">{ "Every export describes today's plan. For a PDF, print a report." }</p>
+            { for GROUPS.into_iter().enumerate().map(group) }
+            <form method="dialog" class="dialog-buttons"><output>{ &*message }</output><button class="end">{ "Close" }</button></form>
         </Dialog>
     }
 }
@@ -112,21 +136,21 @@ fn request(kind: &str, plan: &Rc<Plan>, then: impl FnOnce(Option<Option<Exported
     }
 }
 
-/// Does it, and says so.
-async fn done(deed: Deed, file: Exported) -> String {
-    let (is_done, said) = match deed {
-        Deed::Copy => (clipboard::copy(&file.text).await, "Copied.".to_owned()),
-        Deed::Save => {
+/// Copies or saves a file, and returns the message for the user.
+async fn done(command: Command, file: Exported) -> String {
+    let (is_done, message) = match command {
+        Command::Copy => (clipboard::copy(&file.text).await, "Copied.".to_owned()),
+        Command::Save => {
             let is_saved = files::save(&file.name, &file.media_type, &file.text);
             (is_saved, format!("Saved as {}.", file.name))
         }
-        Deed::Png => {
+        Command::Png => {
             let name = file.name.replace(".svg", ".png");
             let is_saved = files::save_as_dots(&name, &file.text).await;
             (is_saved.is_some(), format!("Saved as {name}."))
         }
     };
-    if is_done { said } else { REFUSED.to_owned() }
+    if is_done { message } else { REFUSED.to_owned() }
 }
 
 /// Saves a file of this kind.
@@ -152,12 +176,12 @@ pub fn save(
 
 #[cfg(test)]
 mod tests {
-    use super::{KINDS, PICTURE, deeds};
+    use super::{KINDS, PICTURE, commands};
 
     #[test]
     fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {
         for (kind, title) in KINDS {
-            assert_eq!(deeds(kind) == PICTURE, title.contains("PNG"), "{kind}");
+            assert_eq!(commands(kind) == PICTURE, title.contains("PNG"), "{kind}");
         }
     }
 }

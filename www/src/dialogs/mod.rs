@@ -17,7 +17,13 @@ use crate::page::{Opened, Page};
 pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
     let (plan, dispatch) = (page.model.plan().clone(), page.dispatch.clone());
     match opened {
-        Opened::Share => html! { <share::Share {plan} {dispatch} {on_close} /> },
+        Opened::Share => {
+            let proposed = page
+                .model
+                .proposal()
+                .map(|one| crate::kit::Shared(one.plan.clone()));
+            html! { <share::Share plan={crate::kit::Shared(plan)} {proposed} {dispatch} {on_close} /> }
+        }
         Opened::Exports => html! { <exports::Exports {plan} {dispatch} {on_close} /> },
         Opened::Versions => html! { <versions::Versions {plan} {dispatch} {on_close} /> },
         Opened::Settings => html! { <settings::Settings {plan} {dispatch} {on_close} /> },

@@ -1,19 +1,20 @@
 //! The dialog that shares a plan as a link or file.
 
+use headroom::model::Plan;
 use headroom::units::count;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::AboutPlan;
 use super::exports::save;
-use crate::ask::texts::ToLink;
+use crate::ask::proposal_link::ToSharedLink;
 use crate::browser::{address, clipboard, worker};
-use crate::kit::Dialog;
+use crate::kit::{Dialog, Icon, Shared, note};
+use crate::state::Action;
 
-/// Longest link that every messenger keeps whole: Discord cuts above.
+/// Discord truncates longer messages.
 const FITS_EVERYWHERE: usize = 2_000;
-/// Longest link that most keep whole: Slack and others cut above.
+/// Slack and others truncate longer messages.
 const FITS_MOST: usize = 4_000;
 
 /// Whether the link was copied.
@@ -24,24 +25,44 @@ enum Copied {
     Refused,
 }
 
+/// What is shared.
+#[derive(Properties, PartialEq)]
+pub struct ShareProps {
+    /// Today's plan.
+    pub plan: Shared<Plan>,
+    /// The proposed plan, if a change is being previewed.
+    pub proposed: Option<Shared<Plan>>,
+    pub dispatch: Callback<Action>,
+    pub on_close: Callback<()>,
+}
+
 /// The dialog for sharing.
 #[component]
-pub fn Share(props: &AboutPlan) -> Html {
-    // The link without names, and the one of the whole plan; empty until they are written.
+pub fn Share(props: &ShareProps) -> Html {
+    // The links without and with names. They are empty until a worker has written them.
     let (short, whole) = (use_state(String::new), use_state(String::new));
     let has_failed = use_state(|| false);
     let with_names = use_state(|| false);
     let copied = use_state(|| Copied::NotYet);
     {
-        let (plan, links) = (props.plan.clone(), [short.setter(), whole.setter()]);
+        let (plan, links) = (props.plan.0.clone(), [short.setter(), whole.setter()]);
+        let proposed = props.proposed.clone();
         let has_failed = has_failed.setter();
         use_effect_with((), move |()| {
             for (with_names, link) in [false, true].into_iter().zip(links) {
                 let has_failed = has_failed.clone();
-                worker::ask(ToLink { with_names }, Some(&plan), move |text| match text {
-                    Some(text) => link.set(address::link(&text)),
-                    None => has_failed.set(true),
-                });
+                let proposed = proposed.clone();
+                worker::ask(
+                    ToSharedLink {
+                        with_names,
+                        proposed,
+                    },
+                    Some(&plan),
+                    move |text| match text {
+                        Some(text) => link.set(address::link(&text)),
+                        None => has_failed.set(true),
+                    },
+                );
             }
         });
     }
@@ -60,7 +81,7 @@ pub fn Share(props: &AboutPlan) -> Html {
             });
         })
     };
-    let choice = |has_names: bool, what: &'static str, link: &str| {
+    let choice = |has_names: bool, [name, purpose]: [&'static str; 2], link: &str| {
         let (with_names, copied) = (with_names.clone(), copied.setter());
         let is_chosen = *with_names == has_names;
         let onchange = Callback::from(move |_: Event| {
@@ -68,23 +89,31 @@ pub fn Share(props: &AboutPlan) -> Html {
             copied.set(Copied::NotYet);
         });
         let length = match link.len() {
-            0 => ": … characters".to_owned(),
-            length => format!(": {} characters", count(length as u64)),
+            0 => "… characters".to_owned(),
+            length => format!("{} characters", count(length as u64)),
         };
         html! {
-            <label class="choice"><input type="radio" name="link" checked={is_chosen} {onchange} />{ what }{ length }</label>
+            <label class="share-option">
+                <input type="radio" name="link" checked={is_chosen} {onchange} />
+                <span><b>{ name }</b><small>{ purpose }</small></span>
+                <small>{ length }</small>
+            </label>
         }
     };
     html! {
-        <Dialog title="Share this plan" on_close={props.on_close.clone()}>
-            <p>
-                { "Anyone who has the link can read the plan, starting in your current view. The \
-                   plan is stored after the “#”, which browsers do not send to the server." }
+        <Dialog title="Share this plan" class="share" on_close={props.on_close.clone()}>
+            <p class="soft">
+                { "Anyone who has the link can read the plan, starting in your current view. Both \
+                   links give the same verdict, and nothing is uploaded." }
             </p>
-            { choice(false, "The whole plan, without names", &short) }
-            { choice(true, "The whole plan, with names", &whole) }
-            <p class="soft">{ "Both links give the same verdict." }</p>
-            <p class="soft">{ advice(link.len()) }</p>
+            { choice(false, ["The whole plan, without names", "Hosts and VMs are numbered."], &short) }
+            { choice(true, ["The whole plan, with names", "Includes contacts and notes."], &whole) }
+            if props.proposed.is_some() {
+                { note(html! { "The link includes your preview, marked as proposed. The file contains only today's plan." }, Html::default()) }
+            }
+            if link.len() > FITS_EVERYWHERE {
+                <p class="tight">{ advice(link.len()) }</p>
+            }
             if *has_failed {
                 <p class="broken" role="alert">{ "The link could not be created. Save the plan as a file, or reload the \
                         page." }</p>
@@ -94,22 +123,22 @@ pub fn Share(props: &AboutPlan) -> Html {
                 <Selected text={(**link).clone()} />
             }
             <form method="dialog" class="dialog-buttons">
-                <button type="button" class="primary" disabled={link.is_empty()} onclick={copy}>{ "Copy the link" }</button>
-                <button type="button" onclick={save(&props.plan, "plan", &props.dispatch)}>{ "Save as a file" }</button>
-                <button>{ "Close" }</button>
-                <output>{ if *copied == Copied::Yes { "Copied." } else { "" } }</output>
+                <button type="button" class="primary" disabled={link.is_empty()} onclick={copy}>{ Icon::Link.html() }{ "Copy the link" }</button>
+                <button type="button" onclick={save(&props.plan.0, "plan", &props.dispatch)}>{ "Save as a file" }</button>
+                <output class="ok">{ if *copied == Copied::Yes { "Copied." } else { "" } }</output>
+                <button class="end">{ "Close" }</button>
             </form>
         </Dialog>
     }
 }
 
-/// A text to be copied by hand.
+/// A text that the user has to copy manually.
 #[derive(Properties, PartialEq)]
 struct SelectedProps {
     text: String,
 }
 
-/// The text, selected as soon as it is there.
+/// A text area whose content is selected when it appears.
 #[component]
 fn Selected(props: &SelectedProps) -> Html {
     let place = use_node_ref();
@@ -126,9 +155,7 @@ fn Selected(props: &SelectedProps) -> Html {
 }
 
 fn advice(length: usize) -> &'static str {
-    if length <= FITS_EVERYWHERE {
-        ""
-    } else if length <= FITS_MOST {
+    if length <= FITS_MOST {
         "This link is too long for Discord (2,000 characters). Send the file there instead."
     } else {
         "Slack, WhatsApp and some mail programs truncate links over 4,000 characters. Send the \

@@ -5,12 +5,15 @@
 //!
 //! | Module | Content |
 //! |---|---|
+//! | [`change`], [`fixes`] | A proposed change, and the ranked fixes |
 //! | [`hosts`] | Host load and simulated failures |
 //! | [`key_figures`] | The figures of the overview's cards |
 //! | [`short_names`] | Host names without their shared domain |
 //! | [`times`] | VM downtime |
 //! | [`topic`] | Results for one view, built when it opens |
 
+pub mod change;
+pub mod fixes;
 mod hosts;
 pub mod key_figures;
 pub mod short_names;

@@ -7,7 +7,7 @@ use headroom::report::fleet::FleetCluster;
 use js_sys::Array;
 
 use super::open::{Arrived, Read};
-use super::{Edit, Field, Notice, Offer};
+use super::{Edit, Field, Notice, Offer, ProposalAction};
 use crate::ask::fleet::Member;
 use crate::kit::table::Applied;
 use crate::report::{Report, Simulated};
@@ -17,8 +17,10 @@ use crate::report::{Report, Simulated};
 pub enum Action {
     /// The plan is changed.
     Edit(Edit),
-    /// What an answer says is done, unless the plan is another one by now.
+    /// Opens the preview of a change, unless the plan has changed since the advice was calculated.
     Apply(Applied),
+    /// Updates the proposal.
+    Proposal(ProposalAction),
     /// An input was left: the next keystroke is a new step of undo.
     EndTyping,
     /// One step back.
@@ -68,10 +70,6 @@ pub enum Action {
     Simulated(Option<Rc<Simulated>>),
     /// What another tab has changed is taken over.
     Merge(Rc<Plan>),
-    /// What is changed from now on is tried out: it can be taken back as a whole.
-    Try,
-    /// What was tried out stays, or is taken back.
-    EndTrial(bool),
 }
 
 impl Action {

@@ -51,10 +51,6 @@ pub enum Edit {
     SetGrowth(Option<Percent>),
     /// Takes a host group into service or out of it.
     SetHostState(usize, HostState),
-    /// The number of VMs of this size that are added to try them out, in place of those added before.
-    More(ProbeVm, u32),
-    /// The number of hosts like the last one that are added to try them out, in place of those added before.
-    MoreHosts(u32),
     /// Sorts hosts or VMs by a column.
     Sort(Groups, Path),
     /// Writes this text into one field of these rows.
@@ -70,11 +66,6 @@ pub enum Edit {
 }
 
 impl Edit {
-    /// The name of VMs that are tried out.
-    pub const MORE: &str = "more VMs";
-    /// The name of hosts that are tried out.
-    pub const MORE_HOSTS: &str = "more hosts";
-
     /// Adds a row to a table.
     pub fn add(groups: Groups) -> Edit {
         match groups {
@@ -129,25 +120,6 @@ impl Edit {
             Edit::SetHostState(at, state) => {
                 if let Some(group) = plan.hosts.get_mut(*at) {
                     group.state = *state;
-                }
-            }
-            Edit::More(size, number) => {
-                plan.vms.retain(|vm| vm.name != Edit::MORE);
-                if *number > 0 {
-                    let mut more = VmGroup::new(Edit::MORE, size.memory, size.vcpus);
-                    more.count = *number;
-                    plan.vms.push(more);
-                }
-            }
-            Edit::MoreHosts(number) => {
-                plan.hosts.retain(|host| host.name != Edit::MORE_HOSTS);
-                if let Some(last) = plan.hosts.last().cloned().filter(|_| *number > 0) {
-                    plan.hosts.push(HostGroup {
-                        name: Edit::MORE_HOSTS.to_owned(),
-                        count: *number,
-                        state: HostState::InService,
-                        ..last
-                    });
                 }
             }
             Edit::Sort(groups, path) => groups.sort(plan, path),

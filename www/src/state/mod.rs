@@ -15,6 +15,7 @@ mod model;
 mod notice;
 pub mod open;
 pub mod parts;
+mod proposal;
 mod rows;
 mod start;
 
@@ -26,4 +27,5 @@ pub use groups::{Groups, cells, has_titles};
 pub use messages::{Message, Messages, Typed};
 pub use model::{Age, Model};
 pub use notice::{Notice, Offer, Tone};
+pub use proposal::{PREVIEW_ROUTE, Proposal, ProposalAction};
 pub use start::{Start, start};

@@ -1,5 +1,6 @@
 //! The model from which all views render.
 
+mod proposing;
 mod reduce;
 
 use std::rc::Rc;
@@ -11,7 +12,7 @@ use js_sys::Array;
 use super::history::History;
 use super::messages::{Doubt, Messages, Typed};
 use super::rows::follow_row;
-use super::{Clusters, Edit, Field, Look, Notice, Offer, Tone, example};
+use super::{Clusters, Edit, Field, Look, Notice, Offer, Proposal, Tone, example};
 use crate::report::{Answered, Report, Simulated};
 use crate::views::routes;
 
@@ -51,8 +52,10 @@ pub struct Model {
     pub importing: Option<(Array, String)>,
     /// Clusters that were opened side by side.
     pub clusters: Option<Clusters>,
-    /// The plan before something was tried out.
-    before_trial: Option<Rc<Plan>>,
+    /// The last proposed change, which may belong to an earlier plan.
+    proposal: Option<Proposal>,
+    /// The text of a proposal from the address, until a worker has decoded it.
+    pub unread_proposal: Option<String>,
     /// Messages, newest last.
     pub notices: Rc<Vec<Notice>>,
     /// Whether the user has changed the plan since it was opened.
@@ -101,7 +104,8 @@ impl Model {
             simulated: None,
             importing: None,
             clusters: None,
-            before_trial: None,
+            proposal: None,
+            unread_proposal: None,
             notices: Rc::default(),
             touched: false,
             stands_in: false,
@@ -220,12 +224,6 @@ impl Model {
         self.history.can_redo()
     }
 
-    /// Whether something is tried out that differs from the plan before.
-    pub fn is_trial(&self) -> bool {
-        let before = self.before_trial.as_ref();
-        before.is_some_and(|before| !Rc::ptr_eq(before, self.plan()))
-    }
-
     fn edit(&mut self, edit: &Edit) {
         let mut plan = (**self.plan()).clone();
         match edit.apply(&mut plan) {
@@ -309,7 +307,6 @@ impl Model {
         self.withdraw_undo();
         self.look.failed.clear();
         self.simulated = None;
-        self.before_trial = None;
         self.is_typing = false;
         self.is_new = true;
         self.refresh_messages();
@@ -436,15 +433,6 @@ impl Model {
         self.notices = Rc::default();
         self.begin_afresh();
         self.notify(Notice::note("Deleted all plans from this browser."));
-    }
-
-    fn end_trial(&mut self, is_kept: bool) {
-        let before = self.before_trial.take().filter(|_| !is_kept);
-        if let Some(before) = before.filter(|before| !Rc::ptr_eq(before, self.plan())) {
-            self.history.push(before, None);
-            self.has_changed();
-            self.refresh_messages();
-        }
     }
 
     /// “Undo” in a message means what the message tells of, not what came after it.

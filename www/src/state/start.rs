@@ -336,17 +336,4 @@ mod tests {
         wording::record(&answers.basis);
         wording::check(&answers.verdict.headline, &["12"]);
     }
-
-    #[test]
-    fn what_is_tried_out_is_kept_or_taken_back_as_a_whole() {
-        let name = |text: &str| Action::Edit(Edit::Text(Field::Name, text.to_owned()));
-        let tried = || vec![Action::Try, name("one"), Action::EndTyping, name("two")];
-        let model = after(begin(None, None), tried());
-        assert!(model.is_trial());
-        let kept = after((*model).clone(), [Action::EndTrial(true)]);
-        assert!(!kept.is_trial() && kept.plan().name == "two");
-        let back = after((*model).clone(), [Action::EndTrial(false)]);
-        assert!(!back.is_trial());
-        assert_eq!(**back.plan(), example::plan());
-    }
 }

@@ -28,8 +28,8 @@ mod topic;
 mod under_pointer;
 pub mod verdict;
 mod ways_in;
-mod what_if;
 
 use crate::page::{Page, to_input};
+pub use fixes::proposal_banner;
 pub use problems::problems;
 use routes::PRESENT;

@@ -1,135 +1,180 @@
-//! The printable short and full reports.
+//! The printable one-page report and the full report.
 
-use headroom::base::words::{counted, vms};
+use headroom::CheckState;
+use headroom::base::words::counted;
 use headroom::report::title;
 use yew::prelude::*;
 
 use super::Page;
-use super::checks::{check_states, checks, summary_status};
 use super::code::Code;
-use super::routes::ROUTES;
-use super::topic::{Part, Topic};
+use super::fixes::{changed_vms, check_list, comparison, next_step};
+use super::routes::{ROUTES, Route};
 use crate::browser::{listen, page};
-use crate::kit::chart::Chart;
+use crate::kit::names::without_domain;
 use crate::kit::table::{DataTable, Paper};
-use crate::report::{Answered, PlacementOffer};
+use crate::kit::{Card, Shared, sends, status_pill};
+use crate::page::Opened;
+use crate::report::Answered;
 
-/// What somebody needs who decides: the verdict, the risk, what to do, and what it rests on.
+/// The most findings that the one-page report lists. The full report has them all.
+const MAX_FINDINGS: usize = 4;
+
+/// One page for a manager: the status, the risk, what to do, and the assumptions.
 pub fn short(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
         return page.without_answers();
     };
-    let plan = page.model.answered_plan();
-    let size = format!(
-        "{} and {}.",
-        counted(plan.host_count(), "host", "hosts"),
-        vms(plan.vm_count())
-    );
-    html! {
-        <article class="short-report">
-            { print_button() }
-            <header><h2>{ title(plan) }</h2><p>{ size }</p><Today /></header>
-            { conclusion(answers, usize::MAX) }
-            <section>
-                <h3>{ "Next steps" }</h3>
-                <Topic topic="next" part={Part::Sentence} />
-                { warnings(page) }
-            </section>
-            <section>
-                <h3>{ "Failures survived" }</h3>
-                <div class="levels"><Chart drawing={answers.levels.clone()} /></div>
-                <DataTable table={answers.times.clone()} />
-            </section>
-            <section>
-                <h3>{ "Capacity for growth" }</h3>
-                <p>{ &answers.headroom.sentence }</p>
-                <p>{ for answers.headroom.limit.iter() }</p>
-                <Topic topic="hosts" part={Part::Sentence} />
-            </section>
-            <section>
-                <h3>{ "Maintenance window" }</h3>
-                <Topic topic="night" part={Part::Sentence} />
-            </section>
-            <section>
-                <h3>{ "Assumptions" }</h3>
-                { grounds(answers) }
-                <Code />
-            </section>
-        </article>
-    }
-}
-
-/// What is doubtful about the plan: the first few.
-fn warnings(page: Page<'_>) -> Html {
-    const MAX: usize = 5;
-    let problems = page.model.problems().iter();
-    let problems: Vec<_> = problems.filter(|problem| !problem.is_error).collect();
-    let more = problems.len().saturating_sub(MAX) as u64;
-    let more = (more > 0).then(|| counted(more, "more warning", "more warnings"));
     html! {
         <>
-            { for problems.iter().take(MAX).map(|problem| html! { <p>{ "Warning: " }{ &problem.cause }</p> }) }
-            { for more.map(|more| html! { <p>{ "And " }{ more }{ "." }</p> }) }
+            { toolbar(page) }
+            <article class="card one-pager">
+                { letterhead(page) }
+                { comparison(page, answers) }
+                <section><h2>{ "Risk today" }</h2>{ risks(page, answers) }</section>
+                <section><h2>{ "What to do" }</h2>{ next_step(page, answers) }</section>
+                <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
+            </article>
         </>
     }
 }
 
-/// What the answers rest on.
-pub fn grounds(answers: &Answered) -> Html {
-    html! {
-        <>
-            <p>{ &answers.verdict.label }{ " " }{ &answers.basis }</p>
-            <p class="soft">
-                { "Capacity is proved for every counted combination of failed hosts. Times are \
-                   estimated from the plan's VM sizes, links and workloads." }
-            </p>
-        </>
-    }
-}
-
-/// The verdict, with a greatest number of sentences about its reason and what is known beside it. What the chart of failures
-/// says, and what is to be done, stand below it.
-pub fn conclusion(answers: &Answered, most: usize) -> Html {
-    let text = &answers.verdict;
-    let is_better_placed = answers.offer == PlacementOffer::Compare;
-    let next = text.next.as_ref().filter(|_| !is_better_placed);
-    let sentences = [Some(&text.detail), text.why.as_ref(), next].into_iter();
-    let sentences = sentences.flatten().chain(&text.besides);
-    let sentences = sentences.filter(|sentence| **sentence != answers.levels.caption);
-    html! {
-        <section class="conclusion">
-            <h3>{ summary_status(&text.summary) }{ " " }{ &text.headline }</h3>
-            { check_states(&text.summary) }
-            { for sentences.take(most).map(|sentence| html! { <p>{ sentence }</p> }) }
-        </section>
-    }
-}
-
-/// Every view below the other.
+/// The full report, with every view that is marked for it.
 pub fn whole(page: Page<'_>) -> Html {
-    let views = ROUTES.iter().filter(|route| route.in_report);
+    let part = |route: &Route| {
+        let question = route.heading.map_or(route.title, |(question, _)| question);
+        html! {
+            <section class="part">
+                <header><small>{ route.section.entry().0 }{ " › " }{ route.title }</small><h2>{ question }</h2></header>
+                { (route.draw)(page) }
+            </section>
+        }
+    };
+    let summary = |answers: &Answered| {
+        let proposal = page.model.proposal();
+        let preview = proposal.and_then(|one| one.preview.as_deref());
+        html! {
+            <>
+                <div class="card">{ conclusion(page, answers, usize::MAX) }<DataTable table={answers.checks.clone()} /></div>
+                <Card title="What to do">{ next_step(page, answers) }</Card>
+                if proposal.is_some() {
+                    { comparison(page, answers) }
+                    { for preview.map(changed_vms) }
+                    <p class="soft">{ "The rest of this report describes today's cluster, without the proposed change." }</p>
+                }
+                <Card title="Assumptions">{ assumptions(page, answers) }</Card>
+            </>
+        }
+    };
     html! {
         <Sheets>
+            { toolbar(page) }
             <article class="whole-report">
-                { print_button() }
-                <header><h2>{ title(page.model.answered_plan()) }</h2></header>
-                { for page.model.answers().map(|answers| conclusion(answers, usize::MAX)) }
-                { for page.model.answers().map(|answers| checks(page, answers)) }
-                { for views.map(|view| html! {
-                    <section class="part"><h2>{ view.title }</h2>{ (view.draw)(page) }</section>
-                }) }
+                { letterhead(page) }
+                { for page.model.answers().map(summary) }
+                { for ROUTES.iter().filter(|route| route.in_report).map(part) }
             </article>
         </Sheets>
     }
 }
 
-/// What is to be printed.
+/// Today's verdict with at most `most` sentences about it.
+pub fn conclusion(page: Page<'_>, answers: &Answered, most: usize) -> Html {
+    let (plan, text) = (page.model.answered_plan(), &answers.verdict);
+    let sentences = [Some(&text.detail), text.why.as_ref()].into_iter();
+    let sentences = sentences.flatten().chain(&text.besides);
+    html! {
+        <div class="conclusion">
+            <h3>{ status_pill(&text.summary) }{ " " }{ without_domain(plan, &text.headline) }</h3>
+            { for sentences.take(most).map(|sentence| html! { <p>{ without_domain(plan, sentence) }</p> }) }
+            // The full report has a table of the checks instead.
+            if most < usize::MAX {
+                { check_list(&text.summary) }
+            }
+        </div>
+    }
+}
+
+/// What the results rest on, and the link to the plan.
+pub fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
+    let checks = answers.verdict.summary.checks.iter();
+    let assumed = checks.filter(|check| check.state == CheckState::Assumed);
+    let proposed = page.model.proposal().map(|one| Shared(one.plan.clone()));
+    html! {
+        <div class="report-assumptions">
+            <ul class="report-list">
+                <li>{ &answers.verdict.label }{ " " }{ &answers.basis }</li>
+                { for assumed.map(|check| html! { <li>{ &check.finding }</li> }) }
+                <li>
+                    { "Capacity is proved for every counted combination of failed hosts. Times are \
+                       estimated from the plan's VM sizes, links and workloads." }
+                </li>
+            </ul>
+            <Code {proposed} />
+        </div>
+    }
+}
+
+/// The failed and open checks, what lies beyond the target, and warnings about the input.
+fn risks(page: Page<'_>, answers: &Answered) -> Html {
+    let text = &answers.verdict;
+    let mut findings: Vec<String> = text
+        .summary
+        .concerns()
+        .map(|check| check.reason())
+        .collect();
+    if findings.is_empty() {
+        let outage = answers.times.rows.last().and_then(|row| row.cells.last());
+        let outage = outage.filter(|cell| text.summary.status.recovers() && cell.text != "–");
+        findings.extend(outage.map(|cell| {
+            format!(
+                "After a host failure, the slowest VM is down for about {}.",
+                cell.text
+            )
+        }));
+        findings.extend(text.besides.first().cloned());
+    }
+    let warnings = page.model.problems().iter().filter(|one| !one.is_error);
+    findings.extend(warnings.map(|warning| format!("Warning: {}", warning.cause)));
+    if findings.is_empty() {
+        findings.push(text.detail.clone());
+    }
+    let more = findings.len().saturating_sub(MAX_FINDINGS) as u64;
+    let plan = page.model.answered_plan();
+    html! {
+        <ul class="report-list">
+            { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ without_domain(plan, finding) }</li> }) }
+            if more > 0 {
+                <li>{ "The full report has " }{ counted(more, "more finding", "more findings") }{ "." }</li>
+            }
+        </ul>
+    }
+}
+
+fn toolbar(page: Page<'_>) -> Html {
+    html! {
+        <div class="inline no-print">
+            <button type="button" class="primary" onclick={|_: MouseEvent| page::print()}>{ "Print or save as PDF" }</button>
+            <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
+        </div>
+    }
+}
+
+fn letterhead(page: Page<'_>) -> Html {
+    let plan = page.model.answered_plan();
+    html! {
+        <header class="letterhead">
+            <h2>{ title(plan) }</h2>
+            <p class="soft">{ "Failover capacity report · " }{ plan.platform_facts().name }{ " · " }<Date /></p>
+        </header>
+    }
+}
+
 #[derive(Properties, PartialEq)]
 struct SheetsProps {
     children: Html,
 }
 
-/// Tables with their first rows, and with every row from the moment on at which somebody prints them.
+/// Makes tables show their first rows on screen, and every row once printing starts.
 #[component]
 fn Sheets(props: &SheetsProps) -> Html {
     let paper = use_state(|| Paper::Preview);
@@ -143,21 +188,13 @@ fn Sheets(props: &SheetsProps) -> Html {
     html! { <ContextProvider<Paper> context={*paper}>{ props.children.clone() }</ContextProvider<Paper>> }
 }
 
-/// The day on which the report is looked at.
+/// Today's date, which only a browser knows.
 #[component]
-fn Today() -> Html {
+fn Date() -> Html {
     let today = use_state(String::new);
     {
         let today = today.setter();
         use_effect_with((), move |()| today.set(page::today()));
     }
-    html! { <p class="soft today">{ &*today }</p> }
-}
-
-fn print_button() -> Html {
-    html! {
-        <p class="no-print">
-            <button type="button" class="primary" onclick={|_: MouseEvent| page::print()}>{ "Print or save as PDF" }</button>
-        </p>
-    }
+    html! { &*today }
 }

@@ -24,6 +24,7 @@ pub enum Section {
     Placement,
     Inventory,
     Compare,
+    Preview,
     Report,
 }
 
@@ -48,6 +49,7 @@ impl Section {
             Section::Placement => ("Placement", "Where should VMs run?", Icon::Layers),
             Section::Inventory => ("Inventory", "Hosts, VMs and settings", Icon::Servers),
             Section::Compare => ("Compare", "", Icon::Copy),
+            Section::Preview => ("Preview", "", Icon::Copy),
             Section::Report => ("Report", "", Icon::Report),
         }
     }
@@ -128,11 +130,12 @@ pub const PRESENT: &str = "present";
 const INVENTORY: &str = "What does this cluster have?";
 
 /// Every view, in the order of the navigation.
-pub static ROUTES: [Route; 30] = {
-    use Section::{
-        Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
-    };
-    [
+pub static ROUTES: [Route; 31] =
+    {
+        use Section::{
+            Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
+        };
+        [
         Route::new("overview", Overview, "Overview", overview::overview).letter('o'),
         Route::new("hosts", Failover, "Host failures", hosts::hosts)
             .titled("Simulate")
@@ -284,6 +287,10 @@ pub static ROUTES: [Route; 30] = {
                 "Compare this cluster with a saved version, a link or a plan file.",
             )
             .letter('c'),
+        Route::new("preview", Section::Preview, "Preview", super::fixes::preview).heading(
+            "What would this change do?",
+            "This is a preview. Your inventory stays as it is until you mark the change as done.",
+        ),
         Route::new("short", Report, "Summary", paper::short)
             .heading("Report", "One page for a manager.")
             .letter('s'),
@@ -299,7 +306,7 @@ pub static ROUTES: [Route; 30] = {
             )
             .standalone(),
     ]
-};
+    };
 
 /// The view with this key. A key may continue after a slash, as in `present/3`.
 pub fn find(key: &str) -> Option<&'static Route> {

@@ -7,7 +7,7 @@ use yew::Reducible;
 use super::Model;
 use crate::plan::route_of;
 use crate::state::rows::follow_hosts;
-use crate::state::{Action, Clusters, Edit, Notice};
+use crate::state::{Action, Clusters, Notice};
 
 impl Reducible for Model {
     type Action = Action;
@@ -16,8 +16,7 @@ impl Reducible for Model {
         let mut model = (*self).clone();
         let is_not_typed = match &action {
             Action::Edit(edit) => edit.typing().is_none(),
-            Action::Undo | Action::Redo | Action::Open(..) | Action::EndTrial(_) => true,
-            Action::Apply(_) => true,
+            Action::Undo | Action::Redo | Action::Open(..) => true,
             Action::OpenLink(_) | Action::BackToMine | Action::Merge(_) => true,
             _ => false,
         };
@@ -26,14 +25,11 @@ impl Reducible for Model {
             model.is_typing = false;
             model.aim = None;
         }
+        let is_edit = matches!(action, Action::Edit(_) | Action::Merge(_) | Action::Undo);
         match action {
             Action::Edit(edit) => model.edit(&edit),
-            Action::Apply(done) if done.before == *model.plan() => {
-                model.edit(&Edit::Replace(done.after));
-            }
-            Action::Apply(_) => model.notify(Notice::failure(
-                "The plan has changed since this advice was calculated. Wait for the updated list.",
-            )),
+            Action::Apply(change) => model.preview(change),
+            Action::Proposal(action) => model.reduce_proposal(action),
             Action::EndTyping => {
                 model.history.end_typing();
                 model.is_typing = false;
@@ -108,16 +104,12 @@ impl Reducible for Model {
                     model.refresh_messages();
                 }
             }
-            Action::Try => {
-                // What is stored becomes a version: a page that is closed now can go back to it.
-                model.opened += u32::from(model.before_trial.is_none() && !model.is_shared());
-                let plan = model.plan().clone();
-                model.before_trial.get_or_insert(plan);
-            }
-            Action::EndTrial(is_kept) => model.end_trial(is_kept),
         }
         if !model.look.failed.is_empty() && self.plan().hosts != model.plan().hosts {
             model.fail(follow_hosts(&model.look.failed, self.plan(), model.plan()));
+        }
+        if is_edit {
+            model.report_closed_preview(&self);
         }
         model.end_first_visit();
         Rc::new(model)

@@ -1,14 +1,25 @@
-//! Ranked fixes, and the preview of a fix.
+//! Ranked fixes, and the preview of a proposed change.
+//!
+//! | Module | Content |
+//! |---|---|
+//! | [`card`] | The overview's card of fixes |
+//! | [`what_if`] | Controls that propose more hosts, more VMs or another link speed |
+//! | [`preview`], [`banner`] | The view of a proposal, and its banner on other views |
+//! | [`sides`] | Today's status beside the status after the change |
+//! | [`next_step`] | The proposal or the best fix, for reports |
+//! | [`change`], [`search`] | The parts of a change with its scripts, and the request for fixes |
 
-use yew::prelude::*;
+mod banner;
+mod card;
+mod change;
+mod next_step;
+mod preview;
+mod search;
+mod sides;
+mod what_if;
 
-use super::Page;
-use super::topic::{Part, Topic};
-use super::what_if::dials;
-use crate::kit::Card;
-use crate::report::Answered;
-
-/// The overview's card of fixes.
-pub fn fixes(page: Page<'_>, _: &Answered) -> Html {
-    html! { <Card title="How to fix it"><Topic topic="next" part={Part::Actions} />{ dials(page) }</Card> }
-}
+pub use banner::proposal_banner;
+pub use card::fixes;
+pub use next_step::next_step;
+pub use preview::{changed_vms, preview};
+pub use sides::{check_list, comparison};

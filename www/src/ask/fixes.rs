@@ -1,0 +1,222 @@
+//! Worker requests for fixes, the preview of a proposed plan, and its scripts.
+
+use headroom::format::export::{moves_between, preferences_between};
+use headroom::model::Plan;
+use headroom::report::blocks::Table;
+use headroom::settings::Effort;
+use headroom::survival::Verdict;
+use serde::{Deserialize, Serialize};
+
+use super::deepen::levels_of;
+use super::texts::Exported;
+use super::{Ask, WorkerCache};
+use crate::kit::Shared;
+use crate::report::Report;
+use crate::report::change::{Change, changed_vms};
+use crate::report::fixes::Fixes;
+
+/// The ranked fixes of the plan. The best one so far arrives as a partial result.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct FindFixes;
+
+impl Ask for FindFixes {
+    type Answer = Fixes;
+
+    fn answer(self, desk: &mut WorkerCache, tell: &mut dyn FnMut(Fixes)) -> Fixes {
+        let analysis = desk.analysis();
+        let plan = analysis.plan();
+        let next = analysis.next_actions(&mut |so_far| {
+            let best = so_far.actions.first();
+            if best.is_some_and(|best| best.then.improves_on(&so_far.now)) {
+                tell(Fixes::new(plan, so_far, 1));
+            }
+        });
+        next.map(|next| Fixes::new(plan, next, usize::MAX))
+            .unwrap_or_default()
+    }
+}
+
+/// Assesses the plan as a proposed change of this one, which is today's.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct AssessProposal(pub Shared<Plan>);
+
+/// A proposed plan's results.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Preview {
+    /// How the plan differs from today's.
+    pub change: Change,
+    /// Every VM that moves or gets a restart preference.
+    pub vms: Shared<Table>,
+    /// The assessment of the proposed plan.
+    pub report: Report,
+}
+
+impl Ask for AssessProposal {
+    type Answer = Preview;
+
+    /// Searches longer than the first assessment only while that could change the status.
+    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Preview)) -> Preview {
+        let (plan, known) = desk.settled();
+        let thorough = Effort::thorough(plan);
+        let may_be_full = known
+            .assessment
+            .answers
+            .as_ref()
+            .filter(|answers| answers.headroom.at_least == 0 && answers.is_open());
+        if let Some(refined) = may_be_full.map(|answers| answers.refine(thorough)) {
+            known.take_over(plan, refined);
+        }
+        if let Some(answers) = &known.assessment.answers
+            && answers.capacity_in(&known.levels).0 == Verdict::Undecided
+        {
+            known.levels = levels_of(answers, thorough);
+        }
+        Preview {
+            change: Change::between(&self.0, plan),
+            vms: Shared::new(changed_vms(&self.0, plan)),
+            report: Report::of(plan, known),
+        }
+    }
+}
+
+/// A kind of script that carries out a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ScriptKind {
+    /// Moves VMs.
+    Moves,
+    /// Installs restart preferences.
+    Preferences,
+}
+
+/// The script that leads from the plan to a proposed one; `None`: there is none.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ToScript {
+    /// Which script.
+    pub kind: ScriptKind,
+    /// The proposed plan.
+    pub proposed: Shared<Plan>,
+}
+
+impl Ask for ToScript {
+    type Answer = Option<Exported>;
+
+    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+        let (today, proposed) = (desk.plan(), &*self.proposed);
+        let script = match self.kind {
+            ScriptKind::Moves => moves_between(&today, proposed),
+            ScriptKind::Preferences => {
+                preferences_between(&today, proposed, Effort::thorough(proposed))
+            }
+        };
+        script.map(Exported::from)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use headroom::assess::checks::SummaryStatus;
+    use headroom::model::{CheckKind, ImportNote, NoteResult, Witness};
+    use headroom::model::{HostGroup, PlatformId, VmGroup};
+    use headroom::units::Memory;
+
+    use super::*;
+    use crate::ask::at_once;
+
+    /// Three hosts of 64 GiB, and VMs with a size in GiB and a host.
+    fn cluster(platform: PlatformId, vms: &[(u64, u32)]) -> Plan {
+        let mut plan = Plan::empty("", platform);
+        plan.hosts.push(HostGroup {
+            count: 3,
+            ..HostGroup::new("node1", Memory::from_gib(64), 16)
+        });
+        for (at, (gib, host)) in vms.iter().enumerate() {
+            plan.vms.push(VmGroup {
+                current_hosts: vec![format!("node{host}")],
+                ..VmGroup::new(&format!("vm{at}"), Memory::from_gib(*gib), 2)
+            });
+        }
+        plan
+    }
+
+    #[test]
+    fn every_fix_has_the_status_of_its_preview_and_none_is_unsafe() {
+        let misplaced = cluster(PlatformId::HyperV2022, &[(44, 1), (24, 2), (24, 3)]);
+        let full = cluster(PlatformId::HyperV2022, &[(44, 1), (44, 2), (44, 3)]);
+        let mut without_ha = full.clone();
+        without_ha.policy.ha_enabled = Some(false);
+        let mut pair = cluster(PlatformId::Proxmox, &[(8, 1), (8, 2)]);
+        (pair.hosts[0].count, pair.policy.witness) = (2, Some(Witness::None));
+        for (plan, title) in [
+            (misplaced, "Move 1 VM"),
+            (full, "Add one 64 GiB host"),
+            (without_ha, "Add one 64 GiB host, turn on HA"),
+            (pair, "Add a quorum device"),
+        ] {
+            let fixes = at_once(FindFixes, &plan);
+            assert_eq!(fixes.options[0].change.title, title);
+            for option in fixes.options {
+                assert_ne!(option.status, SummaryStatus::NotSafe);
+                let proposed = option.plan.expect("a plan");
+                let preview = at_once(AssessProposal(Shared::new(plan.clone())), &proposed);
+                let answers = preview.report.answers.expect("no errors");
+                assert_eq!(answers.verdict.summary.status, option.status, "{title}");
+                assert_eq!(preview.change, option.change);
+            }
+        }
+    }
+
+    #[test]
+    fn a_fix_that_needs_a_new_import_has_no_preview() {
+        let mut plan = cluster(PlatformId::HyperV2022, &[(8, 1), (8, 2)]);
+        plan.import_notes.push(ImportNote {
+            result: NoteResult::Unread,
+            ..ImportNote::read(CheckKind::Rules)
+        });
+        let best = &at_once(FindFixes, &plan).options[0];
+        assert_eq!(best.change.title, "Import the cluster again");
+        assert_eq!(best.plan, None);
+    }
+
+    #[test]
+    fn the_script_of_a_fix_makes_the_moves_that_it_lists() {
+        let plan = cluster(PlatformId::HyperV2022, &[(44, 1), (24, 2), (24, 3)]);
+        let best = at_once(FindFixes, &plan).options.remove(0);
+        let (line, proposed) = (&best.change.lines[0], best.plan.expect("a plan"));
+        let kind = ScriptKind::Moves;
+        let script = at_once(ToScript { kind, proposed }, &plan).expect("a script");
+        let step = format!(
+            "Move {} from {}",
+            line.subject,
+            line.detail.replace('→', "to")
+        );
+        assert!(script.text.contains(&step), "{step}: {}", script.text);
+    }
+
+    #[test]
+    fn the_script_of_a_fix_installs_the_preferences_that_it_lists() {
+        let vms = [(10, 1), (36, 1), (20, 2), (44, 3)];
+        let plan = cluster(PlatformId::KvmPacemaker, &vms);
+        let mut options = at_once(FindFixes, &plan).options.into_iter();
+        let fix = options.find(|option| option.change.has_preferences);
+        let fix = fix.expect("a fix with preferences");
+        let (kind, proposed) = (ScriptKind::Preferences, fix.plan.expect("a plan"));
+        let pinned = proposed
+            .vms
+            .iter()
+            .filter(|vm| !vm.preferred_owners.is_empty());
+        let pinned: Vec<VmGroup> = pinned.cloned().collect();
+        let script = at_once(ToScript { kind, proposed }, &plan).expect("a script");
+        let steps: Vec<&str> = script
+            .text
+            .lines()
+            .filter(|line| line.trim_start().starts_with("prefer "))
+            .collect();
+        assert_eq!(steps.len(), pinned.len(), "{}", script.text);
+        for (step, vm) in steps.iter().zip(&pinned) {
+            assert!(
+                step.contains(&vm.name) && step.contains(&vm.preferred_owners[1]),
+                "{step}"
+            );
+        }
+    }
+}

@@ -1,0 +1,192 @@
+//! View data for the ranked fixes of a plan.
+
+use std::time::Duration;
+
+use headroom::advice::Next;
+use headroom::advice::next::step::Cost;
+use headroom::advice::next::{Action, Fix, Lack, Outlook, Step};
+use headroom::assess::checks::SummaryStatus;
+use headroom::base::words::counted;
+use headroom::model::Plan;
+use headroom::report::advice::{action_sentences, fix_sentence};
+use headroom::report::migration::rounded_time;
+use headroom::report::verdict;
+use serde::{Deserialize, Serialize};
+
+use super::change::Change;
+use crate::kit::Shared;
+
+/// What can be done about a plan.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct Fixes {
+    /// Alternatives after which no check fails, the best one first.
+    pub options: Vec<Remedy>,
+    /// What to supply or set for unconfirmed checks, beyond these alternatives.
+    pub confirmations: Vec<String>,
+    /// What the alternatives leave open, or why there is none.
+    pub notes: Vec<String>,
+    /// Whether something is wrong that does not affect the status, such as a readiness check.
+    pub has_gaps: bool,
+}
+
+/// One alternative.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Remedy {
+    /// What changes.
+    pub change: Change,
+    /// What it takes, in a word or two.
+    pub cost: String,
+    /// Whether it takes neither hardware nor a concession.
+    pub is_free: bool,
+    /// Instructions that the lines of the change do not contain.
+    pub remarks: Vec<String>,
+    /// How long its moves take.
+    pub duration: Option<String>,
+    /// The status after the change.
+    pub status: SummaryStatus,
+    /// That status and the main gain, such as `Safe, and 30 more VMs fit`.
+    pub result: String,
+    /// The proposed plan; `None`: only a new import can tell the result.
+    pub plan: Option<Shared<Plan>>,
+}
+
+impl Fixes {
+    /// Describes the advice for a plan, with at most `most` alternatives.
+    pub fn new(plan: &Plan, next: &Next, most: usize) -> Fixes {
+        let is_listed = |fix: &&Fix| next.actions.iter().any(|one| one.fixes.contains(fix));
+        let open = next.confirmations.iter().filter(|fix| !is_listed(fix));
+        let actions = next.actions.iter().take(most);
+        Fixes {
+            options: actions
+                .map(|action| Remedy::new(plan, &next.now, action))
+                .collect(),
+            confirmations: open.map(fix_sentence).collect(),
+            notes: notes(next),
+            has_gaps: !next.now.lacks.is_empty(),
+        }
+    }
+}
+
+impl Remedy {
+    fn new(plan: &Plan, now: &Outlook, action: &Action) -> Remedy {
+        let needs_import = action
+            .fixes
+            .iter()
+            .any(|fix| matches!(fix, Fix::SupplyInput(_) | Fix::CorrectFinding(_)));
+        let mut result = result(now, &action.then);
+        if needs_import {
+            result = format!(
+                "{}, if the new import adds no constraint",
+                action.then.summary.label
+            );
+        }
+        let (cost, is_free) = match action.cost() {
+            None | Some(Cost::Setting | Cost::Moves) => ("No purchase", true),
+            Some(Cost::Work) => ("Infrastructure work", false),
+            Some(Cost::Later) => ("Later purchase", false),
+            Some(Cost::Purchase) => ("Purchase", false),
+            Some(Cost::Wish) => ("Accepts a risk", false),
+        };
+        Remedy {
+            change: Change::between(plan, &action.plan),
+            cost: cost.to_owned(),
+            is_free,
+            remarks: remarks(action),
+            duration: duration(action),
+            status: action.then.summary.status,
+            result,
+            plan: (!needs_import).then(|| Shared::new(action.plan.clone())),
+        }
+    }
+}
+
+fn result(now: &Outlook, then: &Outlook) -> String {
+    let (label, answers) = (&then.summary.label, &then.answers);
+    if let Some(check) = then.summary.concerns().next() {
+        return format!("{label} ({} check)", check.label());
+    }
+    let is_more =
+        |most: &u32| *most > answers.cluster.failures && Some(*most) > now.answers.tolerated();
+    match (
+        answers.tolerated().filter(is_more),
+        answers.headroom.at_least,
+    ) {
+        (Some(most), _) => {
+            let failures = counted(most.into(), "failure", "failures");
+            format!("{label}, with capacity for {failures}")
+        }
+        (None, 0) => label.clone(),
+        (None, more) => {
+            let at_least = if more < answers.headroom.at_most {
+                "at least "
+            } else {
+                ""
+            };
+            let more = counted(more.into(), "more VM", "more VMs");
+            format!("{label}, with capacity for {at_least}{more}")
+        }
+    }
+}
+
+/// The core's instruction for each part of an action that the lines of its change do not cover.
+fn remarks(action: &Action) -> Vec<String> {
+    let fixes = |last| {
+        action
+            .fixes
+            .iter()
+            .filter(move |fix| fix.comes_last() == last)
+    };
+    let of_fix =
+        |fix: &Fix| (!matches!(fix, Fix::InstallPreferences(_))).then(|| fix_sentence(fix));
+    let sentences = action_sentences(action)
+        .into_iter()
+        .skip(fixes(false).count());
+    let steps = action.steps.iter().zip(sentences);
+    let steps = steps.filter_map(|(step, sentence)| match step {
+        Step::Move(_) | Step::Buy(_) | Step::Return(_) | Step::Settle { .. } => None,
+        _ => Some(sentence),
+    });
+    let first = fixes(false).filter_map(of_fix);
+    first
+        .chain(steps)
+        .chain(fixes(true).filter_map(of_fix))
+        .collect()
+}
+
+fn duration(action: &Action) -> Option<String> {
+    let times = action.steps.iter().filter_map(|step| match step {
+        Step::Move(moved) => Some(moved.moves.as_ref()?.total),
+        _ => None,
+    });
+    let total: Duration = times.sum();
+    (!total.is_zero()).then(|| format!("About {} of migration.", rounded_time(total)))
+}
+
+fn notes(next: &Next) -> Vec<String> {
+    let now = &next.now;
+    let limits = now.limits.iter().take(1);
+    let mut notes: Vec<String> = limits
+        .map(|one| format!("{} {}", one.cause, one.action))
+        .collect();
+    if next
+        .actions
+        .iter()
+        .any(|action| action.then.improves_on(now))
+    {
+        return notes;
+    }
+    if let Some(partial) = &next.partial {
+        notes.push(format!(
+            "{} That helps, but it is not enough. {}",
+            action_sentences(partial).join(" "),
+            partial.then.summary.headline
+        ));
+    } else if !now.summary.status.recovers() {
+        notes.extend(verdict(&now.answers, &now.answers.levels).next);
+    }
+    notes.extend(now.lacks.iter().filter_map(|lack| match lack {
+        Lack::Danger { remedy, .. } => Some((*remedy).to_owned()),
+        _ => None,
+    }));
+    notes
+}

@@ -1,0 +1,146 @@
+//! The part of the reducer that handles proposals.
+
+use std::rc::Rc;
+
+use super::Model;
+use crate::kit::table::Applied;
+use crate::state::{Edit, Notice, Offer, PREVIEW_ROUTE, Proposal, ProposalAction};
+
+impl Model {
+    /// The proposed change of the plan. An edit hides it, and undoing that edit brings it back.
+    pub fn proposal(&self) -> Option<&Proposal> {
+        let proposal = self.proposal.as_ref();
+        proposal.filter(|proposal| Rc::ptr_eq(&proposal.today, self.plan()))
+    }
+
+    /// Proposes a change and opens its preview.
+    pub(super) fn preview(&mut self, change: Applied) {
+        if self.propose(change) {
+            self.look = self.look.with_view(PREVIEW_ROUTE);
+        }
+    }
+
+    pub(super) fn reduce_proposal(&mut self, action: ProposalAction) {
+        match action {
+            ProposalAction::Try(change) => drop(self.propose(change)),
+            ProposalAction::Read(text) => {
+                self.proposal = None;
+                self.unread_proposal = Some(text);
+            }
+            ProposalAction::Decoded(before, read) => {
+                self.unread_proposal = None;
+                match read {
+                    Ok(after) => drop(self.propose(Applied { before, after })),
+                    Err(refusal) => self.notify(Notice::refused(&refusal)),
+                }
+            }
+            ProposalAction::Assessed(plan, preview) => {
+                let proposal = self.proposal.as_mut();
+                if let Some(proposal) = proposal.filter(|one| Rc::ptr_eq(&one.plan, &plan)) {
+                    proposal.has_failed = preview.is_none();
+                    proposal.preview = preview;
+                }
+            }
+            ProposalAction::Discard => {
+                self.proposal = None;
+                self.leave_preview();
+            }
+            ProposalAction::Complete => {
+                let Some(plan) = self.proposal().map(|proposal| proposal.plan.clone()) else {
+                    return;
+                };
+                self.edit(&Edit::Replace(plan));
+                self.epoch += 1;
+                self.leave_preview();
+                self.notify(Notice::note("Updated the inventory.").offering(Offer::Undo));
+            }
+        }
+    }
+
+    /// Tells the user if an edit has just hidden the proposal.
+    pub(super) fn report_closed_preview(&mut self, before: &Model) {
+        if before.proposal().is_some() && self.proposal().is_none() {
+            self.notify(Notice::note(
+                "The preview was closed because the plan changed.",
+            ));
+        }
+    }
+
+    /// Returns whether there is a proposal now.
+    fn propose(&mut self, change: Applied) -> bool {
+        if change.before != *self.plan() {
+            self.notify(Notice::failure(
+                "The plan has changed since this advice was calculated. Wait for the updated list.",
+            ));
+            return false;
+        }
+        self.unread_proposal = None;
+        self.proposal = (change.after != change.before).then(|| Proposal {
+            today: self.plan().clone(),
+            plan: change.after,
+            preview: None,
+            has_failed: false,
+        });
+        self.proposal.is_some()
+    }
+
+    fn leave_preview(&mut self) {
+        if self.look.view.starts_with(PREVIEW_ROUTE) {
+            self.look = self.look.with_view("overview");
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use yew::Reducible;
+
+    use super::*;
+    use crate::report::change::tests::{cluster, enlarged};
+    use crate::state::{Action, Field};
+
+    fn previewing() -> Rc<Model> {
+        let model = Rc::new(Model::of(Rc::new(cluster()), Rc::default()));
+        let (before, after) = (model.plan().clone(), Rc::new(enlarged()));
+        model.reduce(Action::Apply(Applied { before, after }))
+    }
+
+    fn proposed(model: &Model) -> Option<&headroom::model::Plan> {
+        model.proposal().map(|proposal| &*proposal.plan)
+    }
+
+    #[test]
+    fn a_preview_changes_the_plan_only_when_it_is_marked_as_done() {
+        let model = previewing();
+        assert_eq!((&**model.plan(), model.touched), (&cluster(), false));
+        assert_eq!(proposed(&model), Some(&enlarged()));
+        assert_eq!(model.look.view, PREVIEW_ROUTE);
+
+        let discarded = model
+            .clone()
+            .reduce(Action::Proposal(ProposalAction::Discard));
+        assert_eq!(
+            (&**discarded.plan(), proposed(&discarded)),
+            (&cluster(), None)
+        );
+
+        let done = model.reduce(Action::Proposal(ProposalAction::Complete));
+        assert_eq!((&**done.plan(), proposed(&done)), (&enlarged(), None));
+        let undone = done.reduce(Action::Undo);
+        assert_eq!(
+            (&**undone.plan(), proposed(&undone)),
+            (&cluster(), Some(&enlarged()))
+        );
+    }
+
+    #[test]
+    fn an_edit_closes_the_preview_and_outdates_earlier_advice() {
+        let rename = Edit::Text(Field::Name, "Renamed".to_owned());
+        let edited = previewing().reduce(Action::Edit(rename));
+        assert_eq!((proposed(&edited), edited.notices.len()), (None, 1));
+        let (before, after) = (Rc::new(cluster()), Rc::new(enlarged()));
+        let refused = edited.reduce(Action::Apply(Applied { before, after }));
+        assert_eq!(proposed(&refused), None);
+        assert_eq!(refused.plan().name, "Renamed");
+    }
+}

@@ -1,0 +1,37 @@
+//! The banner that announces a proposal on the views of today's plan.
+
+use yew::prelude::*;
+
+use super::sides::pending;
+use crate::kit::{sends, status_pill};
+use crate::page::Page;
+use crate::state::{Action, PREVIEW_ROUTE, ProposalAction};
+use crate::views::routes::{self, PRESENT};
+
+/// The banner, if there is a proposal and the view is about the open cluster.
+pub fn proposal_banner(page: Page<'_>) -> Html {
+    let route = routes::current(page.model);
+    let is_shown = route.needs_cluster && ![PREVIEW_ROUTE, PRESENT].contains(&route.key);
+    let Some(proposal) = page.model.proposal().filter(|_| is_shown) else {
+        return Html::default();
+    };
+    let title = proposal
+        .preview
+        .as_ref()
+        .map(|preview| &preview.change.title);
+    let discard = sends(page.dispatch, Action::Proposal(ProposalAction::Discard));
+    html! {
+        <section class="proposal-banner no-print" aria-label="Proposed change">
+            <p><b>{ "Proposed, not done yet: " }</b>{ for title }</p>
+            if let Some(answers) = proposal.answers() {
+                <p>{ "After this change: " }{ status_pill(&answers.verdict.summary) }</p>
+            } else {
+                { pending(proposal) }
+            }
+            <div class="inline end">
+                <a class="button" href="#/preview" onclick={page.on_link(PREVIEW_ROUTE)}>{ "Open preview" }</a>
+                <button type="button" onclick={discard}>{ "Discard" }</button>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,169 @@
+//! The overview's card of ranked fixes.
+
+use std::rc::Rc;
+
+use headroom::CheckState;
+use headroom::assess::checks::SummaryStatus;
+use headroom::base::words::counted;
+use yew::prelude::*;
+
+use super::change::{lines, script_buttons};
+use super::search::use_fixes;
+use super::what_if::what_if;
+use crate::kit::how::About;
+use crate::kit::table::Applied;
+use crate::kit::{Card, sends};
+use crate::page::Page;
+use crate::plan::settles;
+use crate::report::Answered;
+use crate::report::fixes::{Fixes, Remedy};
+use crate::state::Action;
+
+/// The number of fixes that are visible at first.
+const VISIBLE: usize = 3;
+
+/// The card.
+pub fn fixes(page: Page<'_>, answers: &Answered) -> Html {
+    let (plan, summary) = (page.model.answered_plan(), &answers.verdict.summary);
+    let open = summary.concerns();
+    let open = open.filter(|check| check.state == CheckState::Unconfirmed);
+    let links = open.filter_map(|check| settles(plan, check));
+    let links: Html = links
+        .map(|(text, target)| page.link_to(target, text))
+        .collect();
+    html! {
+        <FixCard plan={About(plan.clone())} status={summary.status} {links} dispatch={page.dispatch.clone()}>
+            <details class="what-if-details no-print">
+                <summary>{ "What if I add hosts or VMs?" }</summary>
+                { what_if(page, answers) }
+            </details>
+        </FixCard>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FixCardProps {
+    plan: About,
+    status: SummaryStatus,
+    /// Links to the inputs that settle unconfirmed checks.
+    links: Html,
+    dispatch: Callback<Action>,
+    children: Html,
+}
+
+#[component]
+fn FixCard(props: &FixCardProps) -> Html {
+    let search = use_fixes(&props.plan);
+    let is_awaited = use_mut_ref(|| true);
+    *is_awaited.borrow_mut() &= !search.is_done;
+    let (title, subtitle) = heading(props.status, search.fixes.as_deref());
+    html! {
+        <Card {title} {subtitle} id="fixes" class={classes!("fix-card", is_awaited.borrow().then_some("is-awaited"))}>
+            // Each result is a new element, so that nothing of the previous one shifts.
+            <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
+                { for search.fixes.iter().map(|fixes| found(props, fixes)) }
+                { search.state() }
+                if search.is_done {
+                    { props.children.clone() }
+                }
+            </div>
+        </Card>
+    }
+}
+
+fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'static str) {
+    let has_none = fixes.is_some_and(|fixes| fixes.options.is_empty());
+    let has_gaps = fixes.is_some_and(|fixes| fixes.has_gaps);
+    match status {
+        SummaryStatus::NotSafe | SummaryStatus::Unconfirmed if has_none => {
+            ("How to fix it", "No complete fix was found.")
+        }
+        SummaryStatus::NotSafe => ("How to fix it", "Each option clears every failed check."),
+        SummaryStatus::Unconfirmed => ("How to fix it", "These steps settle what is still open."),
+        SummaryStatus::NotApplicable => ("Next steps", "This plan has no failover to check."),
+        _ if has_gaps => (
+            "What to improve",
+            "The target is met, but other risks remain.",
+        ),
+        _ if has_none => ("Nothing needs fixing", "The cluster meets its target."),
+        _ => ("Nothing needs fixing", "These improvements are optional."),
+    }
+}
+
+fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
+    let is_needed = props.status <= SummaryStatus::Unconfirmed;
+    let option = |(at, remedy): (usize, &Remedy)| {
+        if at == 0 && is_needed {
+            expanded(props, remedy)
+        } else {
+            collapsed(props, remedy)
+        }
+    };
+    let options = || fixes.options.iter().enumerate();
+    let more = fixes.options.len().saturating_sub(VISIBLE) as u64;
+    html! {
+        <>
+            { for options().take(VISIBLE).map(option) }
+            if more > 0 {
+                <details class="fix-more">
+                    <summary>{ counted(more, "more option", "more options") }</summary>
+                    { for options().skip(VISIBLE).map(option) }
+                </details>
+            }
+            { for fixes.notes.iter().map(|note| html! { <p class="fix-note">{ note }</p> }) }
+            if !fixes.confirmations.is_empty() {
+                <div class="fix-note">
+                    <p><b>{ "Also to confirm: " }</b>{ fixes.confirmations.join(" ") }</p>
+                    <div class="inline no-print">{ props.links.clone() }</div>
+                </div>
+            }
+        </>
+    }
+}
+
+fn preview(props: &FixCardProps, remedy: &Remedy) -> Option<Callback<MouseEvent>> {
+    let (before, after) = (props.plan.0.clone(), remedy.plan.as_ref()?.0.clone());
+    Some(sends(
+        &props.dispatch,
+        Action::Apply(Applied { before, after }),
+    ))
+}
+
+fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
+    let change = &remedy.change;
+    html! {
+        <div class="fix is-best">
+            <div class="fix-title">
+                <h3>{ &change.title }</h3>
+                <span class={classes!("pill", remedy.is_free.then_some("ok"))}>{ &remedy.cost }</span>
+            </div>
+            { lines(change) }
+            { for remedy.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
+            <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
+            <div class="inline no-print">
+                if let Some(proposed) = &remedy.plan {
+                    <button type="button" class="primary" onclick={preview(props, remedy)}>{ "Preview this fix" }</button>
+                    { script_buttons(change, [&props.plan.0, &proposed.0], &props.dispatch) }
+                } else {
+                    { props.links.clone() }
+                }
+            </div>
+        </div>
+    }
+}
+
+fn collapsed(props: &FixCardProps, remedy: &Remedy) -> Html {
+    let title = &remedy.change.title;
+    html! {
+        <div class="fix">
+            <div>
+                <h3>{ title }</h3>
+                { for remedy.remarks.iter().map(|remark| html! { <p class="caption">{ remark }</p> }) }
+                <p class="caption">{ "After this change: " }{ &remedy.result }</p>
+            </div>
+            if let Some(onclick) = preview(props, remedy) {
+                <button type="button" class="plain" aria-label={format!("Preview: {title}")} {onclick}>{ "Preview" }</button>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,92 @@
+//! Today's status beside the status after the proposed change.
+
+use headroom::Summary;
+use headroom::model::Plan;
+use headroom::units::count;
+use yew::prelude::*;
+
+use crate::kit::names::without_domain;
+use crate::kit::{FAILURE, check_state, facts, status_pill};
+use crate::page::Page;
+use crate::report::Answered;
+use crate::state::Proposal;
+
+/// The status, the checks and the main numbers of today, and of the proposal if there is one.
+pub fn comparison(page: Page<'_>, answers: &Answered) -> Html {
+    let today = page.model.answered_plan();
+    let after = |proposal: &Proposal| match proposal.answers() {
+        Some(answers) => side("After this change", today, &proposal.plan, answers),
+        None => html! { <><h2>{ "After this change" }</h2>{ pending(proposal) }</> },
+    };
+    html! {
+        <div class="card sides">
+            <section aria-label="Today">{ side("Today", today, today, answers) }</section>
+            if let Some(proposal) = page.model.proposal() {
+                <section aria-label="After this change" class="is-proposed">{ after(proposal) }</section>
+            }
+        </div>
+    }
+}
+
+/// Why a proposal has no status.
+pub fn pending(proposal: &Proposal) -> Html {
+    match &proposal.preview {
+        Some(preview) => {
+            let cause = preview
+                .report
+                .problems
+                .first()
+                .map(|problem| &problem.cause);
+            html! { <p class="error">{ "The proposed plan has errors. " }{ for cause }</p> }
+        }
+        None if proposal.has_failed => html! { <p class="error">{ FAILURE }</p> },
+        None => html! { <p class="state soft" role="status">{ "Calculating…" }</p> },
+    }
+}
+
+/// The state of every check.
+pub fn check_list(summary: &Summary) -> Html {
+    html! {
+        <dl class="check-list">
+            { for summary.checks.iter().map(|check| html! {
+                <div><dt>{ check.label() }</dt><dd>{ check_state(check.state) }</dd></div>
+            }) }
+        </dl>
+    }
+}
+
+fn side(title: &'static str, today: &Plan, plan: &Plan, answers: &Answered) -> Html {
+    let summary = &answers.verdict.summary;
+    let size = |count_of: fn(&Plan) -> u64| match count_of(plan).saturating_sub(count_of(today)) {
+        0 => count(count_of(plan)),
+        added => format!("{} ({} proposed)", count(count_of(plan)), count(added)),
+    };
+    // Spare capacity would contradict a failed check.
+    let spare = match summary.status.tone() {
+        headroom::base::Status::Broken => "–",
+        _ => &answers.headroom.number,
+    };
+    let slowest = answers.times.rows.first().and_then(|row| row.cells.last());
+    let rows = [
+        ("Hosts".to_owned(), size(Plan::host_count)),
+        ("VMs".to_owned(), size(Plan::vm_count)),
+        (
+            format!("Capacity for more {} VMs", answers.size.memory),
+            spare.to_owned(),
+        ),
+    ];
+    let slowest = slowest.map(|cell| {
+        (
+            "Slowest live migration, estimated".to_owned(),
+            cell.text.clone(),
+        )
+    });
+    html! {
+        <>
+            <div class="side-title"><h2>{ title }</h2>{ status_pill(summary) }</div>
+            <p class="side-headline">{ without_domain(today, &summary.headline) }</p>
+            { check_list(summary) }
+            { facts(rows.into_iter().chain(slowest)) }
+        </>
+    }
+}
