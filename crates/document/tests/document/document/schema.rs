@@ -16,6 +16,9 @@ const SCHEMAS: [&str; 3] = [
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
 ];
 
+/// The schemas up to this version never change.
+const LAST_FINAL: u32 = 3;
+
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()
 }
@@ -25,7 +28,7 @@ fn the_published_schemas_are_those_of_the_types() {
     for (version, published) in (1..).zip(SCHEMAS) {
         let text = serde_json::to_string_pretty(&document::schema(version)).unwrap() + "\n";
         #[cfg(not(target_family = "wasm"))]
-        if version > 2 && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
+        if version > LAST_FINAL && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
             let root = test_support::ROOT;
             let file = format!("{root}/docs/schema/plan-v{version}.schema.json");
             std::fs::write(file, text).unwrap();
@@ -34,7 +37,7 @@ fn the_published_schemas_are_those_of_the_types() {
         assert!(
             text == published,
             "docs/schema/plan-v{version}.schema.json differs from the types; HEADROOM_BLESS=1 \
-             rewrites it, except for the released versions 1 and 2"
+             rewrites it, except for the final versions up to {LAST_FINAL}"
         );
     }
 }
