@@ -29,7 +29,7 @@ use crate::settings::Effort;
 /// proposed.hosts.push(HostGroup::new("spare", Memory::from_gib(64), 16));
 /// proposed.vms[0].current_hosts = vec!["spare".to_owned()];
 /// let script = moves_between(&today, &proposed).ok_or("no script")?;
-/// assert!(script.text.contains("Move web from node1 to spare"));
+/// assert!(script.text.contains("'web' 'node1' 'spare'"));
 /// # Ok::<(), &str>(())
 /// ```
 pub fn moves_between(today: &Plan, proposed: &Plan) -> Option<Exported> {
