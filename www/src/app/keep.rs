@@ -8,7 +8,8 @@ use gloo_timers::callback::Timeout;
 use headroom::model::Plan;
 use yew::prelude::*;
 
-use crate::ask::texts::{ToDocument, ToLink};
+use crate::ask::proposal_link::ToSharedLink;
+use crate::ask::texts::ToDocument;
 use crate::browser::{address, storage, worker};
 use crate::state::{Action, Model, Notice, Offer};
 use crate::tabs::{Decided, Heard, Stored};
@@ -52,7 +53,10 @@ impl Keeper {
         }
         if let Some(plan) = self.unsaved_shared() {
             let (keeper, asked) = (self.clone(), plan.clone());
-            let question = ToLink { with_names: true };
+            let question = ToSharedLink {
+                with_names: true,
+                proposed: None,
+            };
             worker::ask(question, Some(&asked), move |text| match text {
                 Some(link) => keeper.keep_shared(plan, &link),
                 None => keeper.tell_unavailable(),

@@ -1,7 +1,15 @@
 //! Worker requests for fixes, the preview of a proposed plan, and its scripts.
 
+use std::rc::Rc;
+
+use headroom::CheckState;
+use headroom::advice::Next;
+use headroom::advice::judge::worsened;
+use headroom::advice::next::{Action, Bought, Outlook, Step};
+use headroom::assess::assess;
+use headroom::assess::checks::SummaryStatus;
 use headroom::format::export::{moves_between, preferences_between};
-use headroom::model::Plan;
+use headroom::model::{CheckKind, FailureUnit, HostState, Plan};
 use headroom::report::blocks::Table;
 use headroom::settings::Effort;
 use headroom::survival::Verdict;
@@ -16,7 +24,7 @@ use crate::report::change::{Change, changed_vms};
 use crate::report::fixes::Fixes;
 
 /// The ranked fixes of the plan. The best one so far arrives as a partial result.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindFixes;
 
 impl Ask for FindFixes {
@@ -31,9 +39,48 @@ impl Ask for FindFixes {
                 tell(Fixes::new(plan, so_far, 1));
             }
         });
-        next.map(|next| Fixes::new(plan, next, usize::MAX))
-            .unwrap_or_default()
+        let Some(mut next) = next.cloned() else {
+            return Fixes::default();
+        };
+        let purchase = one_more_host(plan, &next, analysis.effort());
+        next.actions.extend(purchase.map(Rc::new));
+        Fixes::new(plan, &next, usize::MAX)
     }
+}
+
+/// One more host as an alternative to the listed fixes, if that is enough. The core proposes a
+/// purchase only if moves do not help, but VMs cannot always be moved.
+fn one_more_host(plan: &Plan, next: &Next, effort: Effort) -> Option<Action> {
+    let mut steps = next.actions.iter().flat_map(|action| &action.steps);
+    let is_short = next.now.summary.state(CheckKind::Capacity) == CheckState::Fail;
+    if !is_short || next.actions.is_empty() || steps.any(|step| matches!(step, Step::Buy(_))) {
+        return None;
+    }
+    let hosts = plan.hosts.iter();
+    let hosts = hosts.filter(|host| host.state == HostState::InService);
+    let step = Step::Buy(vec![Bought {
+        like: hosts.max_by_key(|host| host.memory)?.clone(),
+        count: 1,
+        unit: FailureUnit::Host,
+        domains: Vec::new(),
+    }]);
+    let mut plan = plan.clone();
+    step.apply(&mut plan);
+    let answers = assess(&plan, effort.to_decide(&plan)).answers?;
+    let summary = answers.summary();
+    let is_fix = summary.status != SummaryStatus::NotSafe
+        && summary.state(CheckKind::Capacity) == CheckState::Pass
+        && worsened(&next.now.summary, &summary).is_none();
+    is_fix.then(|| Action {
+        steps: vec![step],
+        fixes: Vec::new(),
+        plan,
+        then: Outlook {
+            answers,
+            summary,
+            ..Outlook::clone(&next.now)
+        },
+    })
 }
 
 /// Assesses the plan as a proposed change of this one, which is today's.
@@ -114,9 +161,8 @@ impl Ask for ToScript {
 
 #[cfg(test)]
 mod tests {
-    use headroom::assess::checks::SummaryStatus;
-    use headroom::model::{CheckKind, ImportNote, NoteResult, Witness};
     use headroom::model::{HostGroup, PlatformId, VmGroup};
+    use headroom::model::{ImportNote, NoteResult, Witness};
     use headroom::units::Memory;
 
     use super::*;
@@ -146,6 +192,12 @@ mod tests {
         without_ha.policy.ha_enabled = Some(false);
         let mut pair = cluster(PlatformId::Proxmox, &[(8, 1), (8, 2)]);
         (pair.hosts[0].count, pair.policy.witness) = (2, Some(Witness::None));
+        let options = at_once(FindFixes, &misplaced).options;
+        assert!(
+            options
+                .iter()
+                .any(|option| option.change.title == "Add one 64 GiB host")
+        );
         for (plan, title) in [
             (misplaced, "Move 1 VM"),
             (full, "Add one 64 GiB host"),

@@ -162,7 +162,6 @@ questions! {
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,
     texts::Open,
-    texts::ToLink,
     topics::Glance,
     topics::FewestMoves,
 }

@@ -81,26 +81,6 @@ impl Ask for ToDocument {
     }
 }
 
-/// What follows the `#` of a link to the plan.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ToLink {
-    /// Whether names are in it. The verdict is the same either way.
-    pub with_names: bool,
-}
-
-impl Ask for ToLink {
-    type Answer = String;
-
-    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
-        let plan = desk.plan();
-        if self.with_names {
-            link::encode(&plan)
-        } else {
-            link::encode(&link::anonymized(&plan))
-        }
-    }
-}
-
 /// A file of a kind, see [`headroom::format::export`]; nothing if there is none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ToExport(pub String);

@@ -1,8 +1,9 @@
 //! The printable one-page report and the full report.
 
-use headroom::CheckState;
 use headroom::base::words::counted;
-use headroom::report::title;
+use headroom::model::CheckKind;
+use headroom::units::shown;
+use headroom::{Check, CheckState};
 use yew::prelude::*;
 
 use super::Page;
@@ -117,11 +118,18 @@ pub fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
 /// The failed and open checks, what lies beyond the target, and warnings about the input.
 fn risks(page: Page<'_>, answers: &Answered) -> Html {
     let text = &answers.verdict;
-    let mut findings: Vec<String> = text
-        .summary
-        .concerns()
-        .map(|check| check.reason())
-        .collect();
+    let reason = |check: &Check| {
+        // The headline is already on the page.
+        if check.finding == text.headline && !check.detail.is_empty() {
+            check.detail.clone()
+        } else {
+            check.reason()
+        }
+    };
+    let mut findings: Vec<String> = text.summary.concerns().map(reason).collect();
+    if text.summary.state(CheckKind::Capacity) == CheckState::Fail {
+        findings.insert(1, answers.levels.caption.clone());
+    }
     if findings.is_empty() {
         let outage = answers.times.rows.last().and_then(|row| row.cells.last());
         let outage = outage.filter(|cell| text.summary.status.recovers() && cell.text != "–");
@@ -161,9 +169,10 @@ fn toolbar(page: Page<'_>) -> Html {
 
 fn letterhead(page: Page<'_>) -> Html {
     let plan = page.model.answered_plan();
+    let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
     html! {
         <header class="letterhead">
-            <h2>{ title(plan) }</h2>
+            <h2>{ shown(name.unwrap_or("Unnamed cluster")) }</h2>
             <p class="soft">{ "Failover capacity report · " }{ plan.platform_facts().name }{ " · " }<Date /></p>
         </header>
     }

@@ -53,12 +53,10 @@ struct FixCardProps {
 
 #[component]
 fn FixCard(props: &FixCardProps) -> Html {
-    let search = use_fixes(&props.plan);
-    let is_awaited = use_mut_ref(|| true);
-    *is_awaited.borrow_mut() &= !search.is_done;
+    let search = use_fixes();
     let (title, subtitle) = heading(props.status, search.fixes.as_deref());
     html! {
-        <Card {title} {subtitle} id="fixes" class={classes!("fix-card", is_awaited.borrow().then_some("is-awaited"))}>
+        <Card {title} {subtitle} id="fixes" class="fix-card">
             // Each result is a new element, so that nothing of the previous one shifts.
             <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
                 { for search.fixes.iter().map(|fixes| found(props, fixes)) }
@@ -137,7 +135,7 @@ fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
                 <h3>{ &change.title }</h3>
                 <span class={classes!("pill", remedy.is_free.then_some("ok"))}>{ &remedy.cost }</span>
             </div>
-            { lines(change) }
+            { lines(&change.lines) }
             { for remedy.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
             <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
             <div class="inline no-print">

@@ -15,13 +15,13 @@ use crate::state::open::Refusal;
 use crate::state::{Action, Notice};
 
 /// What the change consists of.
-pub fn lines(change: &Change) -> Html {
+pub fn lines(lines: &[Line]) -> Html {
     let line = |line: &Line| {
         html! { <li><span>{ &line.subject }</span>{ " " }<span class="soft">{ &line.detail }</span></li> }
     };
     html! {
-        if !change.lines.is_empty() {
-            <ul class="change-lines">{ for change.lines.iter().map(line) }</ul>
+        if !lines.is_empty() {
+            <ul class="change-lines">{ for lines.iter().map(line) }</ul>
         }
     }
 }

@@ -6,7 +6,6 @@ use yew::prelude::*;
 use super::change::lines;
 use super::search::use_fixes;
 use super::sides::pending;
-use crate::kit::how::About;
 use crate::page::Page;
 use crate::report::Answered;
 use crate::report::change::Change;
@@ -14,12 +13,13 @@ use crate::report::fixes::Fixes;
 
 /// The most alternatives and notes that a report names.
 const MAX_OTHERS: usize = 2;
+/// The most lines of a change that fit on the one-page report.
+const MAX_LINES: usize = 6;
 
 /// The next step, without controls.
 pub fn next_step(page: Page<'_>, answers: &Answered) -> Html {
     let Some(proposal) = page.model.proposal() else {
-        let plan = About(page.model.answered_plan().clone());
-        return html! { <BestFix {plan} status={answers.verdict.summary.status} /> };
+        return html! { <BestFix status={answers.verdict.summary.status} /> };
     };
     match &proposal.preview {
         Some(preview) => step(&preview.change, "Proposed, not done yet"),
@@ -28,25 +28,36 @@ pub fn next_step(page: Page<'_>, answers: &Answered) -> Html {
 }
 
 fn step(change: &Change, label: &'static str) -> Html {
+    let (shown, others) = change.lines.split_at(change.lines.len().min(MAX_LINES));
     html! {
         <div class="next-step">
             <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label }</span></div>
-            { lines(change) }
+            { lines(shown) }
+            if !others.is_empty() {
+                <p class="caption">{ "The preview in the web app lists the other parts of this change." }</p>
+            }
         </div>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct BestFixProps {
-    plan: About,
     status: SummaryStatus,
 }
 
 #[component]
 fn BestFix(props: &BestFixProps) -> Html {
-    let search = use_fixes(&props.plan);
+    let search = use_fixes();
     let fixes = search.fixes.as_ref().filter(|_| search.is_done);
-    html! { <>{ for fixes.map(|fixes| best(props.status, fixes)) }{ search.state() }</> }
+    html! {
+        <div class={(!search.is_done).then_some("is-awaited")}>
+            if let Some(fixes) = fixes {
+                { best(props.status, fixes) }
+            } else {
+                { search.state() }
+            }
+        </div>
+    }
 }
 
 fn best(status: SummaryStatus, fixes: &Fixes) -> Html {

@@ -58,7 +58,7 @@ fn change(page: Page<'_>, proposal: &Proposal) -> Html {
     html! {
         <Card {title} actions={label} id="proposal" class="proposal-card">
             if let Some(change) = change {
-                { lines(change) }
+                { lines(&change.lines) }
                 <div class="inline no-print">
                     { script_buttons(change, [&proposal.today, &proposal.plan], page.dispatch) }
                 </div>

@@ -5,13 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ask::fixes::FindFixes;
-use crate::browser::worker::{Heard, ask_alone};
-use crate::kit::FAILURE;
-use crate::kit::how::About;
+use crate::kit::{FAILURE, use_request};
 use crate::report::fixes::Fixes;
 
 /// The state of a search.
-#[derive(Clone, Default)]
 pub struct Search {
     /// The fixes found so far.
     pub fixes: Option<Rc<Fixes>>,
@@ -32,27 +29,13 @@ impl Search {
     }
 }
 
-/// The fixes of a plan. Those of an earlier plan are never returned.
+/// The fixes of the shown plan. Those of an earlier plan could contradict its status, so they are
+/// never returned.
 #[hook]
-pub fn use_fixes(plan: &About) -> Search {
-    let found = use_state(|| None::<(About, Search)>);
-    {
-        let found = found.setter();
-        use_effect_with(plan.clone(), move |plan| {
-            let asked = plan.clone();
-            let job = ask_alone(FindFixes, Some(&plan.0), move |heard| {
-                let (fixes, is_done) = match heard {
-                    Heard::Part(fixes) => (Some(fixes), false),
-                    Heard::Answer(fixes) => (fixes, true),
-                };
-                let fixes = fixes.map(Rc::new);
-                found.set(Some((asked.clone(), Search { fixes, is_done })));
-            });
-            move || drop(job)
-        });
+pub fn use_fixes() -> Search {
+    let request = use_request(FindFixes);
+    Search {
+        fixes: request.value.filter(|_| !request.is_stale),
+        is_done: !request.is_working,
     }
-    let current = found.as_ref().filter(|(asked, _)| asked == plan);
-    current
-        .map(|(_, search)| search.clone())
-        .unwrap_or_default()
 }

@@ -14,13 +14,18 @@ use crate::state::Proposal;
 /// The status, the checks and the main numbers of today, and of the proposal if there is one.
 pub fn comparison(page: Page<'_>, answers: &Answered) -> Html {
     let today = page.model.answered_plan();
+    let proposed = page.model.proposal().and_then(Proposal::answers);
+    let has_times =
+        proposed.is_some_and(|after| slowest_migration(after) != slowest_migration(answers));
+    let side =
+        |title, plan: &Plan, answers: &Answered| side(title, [today, plan], answers, has_times);
     let after = |proposal: &Proposal| match proposal.answers() {
-        Some(answers) => side("After this change", today, &proposal.plan, answers),
+        Some(answers) => side("After this change", &proposal.plan, answers),
         None => html! { <><h2>{ "After this change" }</h2>{ pending(proposal) }</> },
     };
     html! {
         <div class="card sides">
-            <section aria-label="Today">{ side("Today", today, today, answers) }</section>
+            <section aria-label="Today">{ side("Today", today, answers) }</section>
             if let Some(proposal) = page.model.proposal() {
                 <section aria-label="After this change" class="is-proposed">{ after(proposal) }</section>
             }
@@ -55,7 +60,16 @@ pub fn check_list(summary: &Summary) -> Html {
     }
 }
 
-fn side(title: &'static str, today: &Plan, plan: &Plan, answers: &Answered) -> Html {
+fn slowest_migration(answers: &Answered) -> Option<&String> {
+    Some(&answers.times.rows.first()?.cells.last()?.text)
+}
+
+fn side(
+    title: &'static str,
+    [today, plan]: [&Plan; 2],
+    answers: &Answered,
+    has_times: bool,
+) -> Html {
     let summary = &answers.verdict.summary;
     let size = |count_of: fn(&Plan) -> u64| match count_of(plan).saturating_sub(count_of(today)) {
         0 => count(count_of(plan)),
@@ -66,21 +80,26 @@ fn side(title: &'static str, today: &Plan, plan: &Plan, answers: &Answered) -> H
         headroom::base::Status::Broken => "–",
         _ => &answers.headroom.number,
     };
-    let slowest = answers.times.rows.first().and_then(|row| row.cells.last());
+    let memory = &answers.key_figures.capacity;
     let rows = [
         ("Hosts".to_owned(), size(Plan::host_count)),
         ("VMs".to_owned(), size(Plan::vm_count)),
+        (
+            "Failover memory in use".to_owned(),
+            if memory.value.ends_with('%') {
+                memory.value.clone()
+            } else {
+                "–".to_owned()
+            },
+        ),
         (
             format!("Capacity for more {} VMs", answers.size.memory),
             spare.to_owned(),
         ),
     ];
-    let slowest = slowest.map(|cell| {
-        (
-            "Slowest live migration, estimated".to_owned(),
-            cell.text.clone(),
-        )
-    });
+    let slowest = slowest_migration(answers).filter(|_| has_times);
+    let slowest =
+        slowest.map(|time| ("Slowest live migration".to_owned(), format!("About {time}")));
     html! {
         <>
             <div class="side-title"><h2>{ title }</h2>{ status_pill(summary) }</div>
