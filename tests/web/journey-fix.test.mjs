@@ -88,7 +88,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   const [, vm, from, to] = /(v\d)\s+(h\d) → (h\d)/.exec(await page.locator('#fixes').innerText());
   await button(page, 'Copy commands').click();
   await page.getByText(/^Copied the script/).waitFor();
-  assert.ok((await copied(page)).includes(`Move ${vm} from ${from} to ${to}`));
+  assert.ok((await copied(page)).includes(`Name = '${vm}'; From = '${from}'; To = '${to}'`));
 
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1'));
   const today = await stored(page);

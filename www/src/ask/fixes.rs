@@ -236,11 +236,8 @@ mod tests {
         let (line, proposed) = (&best.change.lines[0], best.plan.expect("a plan"));
         let kind = ScriptKind::Moves;
         let script = at_once(ToScript { kind, proposed }, &plan).expect("a script");
-        let step = format!(
-            "Move {} from {}",
-            line.subject,
-            line.detail.replace('→', "to")
-        );
+        let (from, to) = line.detail.split_once(" → ").expect("a move");
+        let step = format!("Name = '{}'; From = '{from}'; To = '{to}'", line.subject);
         assert!(script.text.contains(&step), "{step}: {}", script.text);
     }
 

@@ -6,11 +6,12 @@ use headroom::advice::Next;
 use headroom::advice::next::step::Cost;
 use headroom::advice::next::{Action, Fix, Lack, Outlook, Step};
 use headroom::assess::checks::SummaryStatus;
-use headroom::base::words::counted;
+use headroom::base::words::{counted, list};
 use headroom::model::Plan;
 use headroom::report::advice::{action_sentences, fix_sentence};
 use headroom::report::migration::rounded_time;
 use headroom::report::verdict;
+use headroom::settings::choices::Choice;
 use serde::{Deserialize, Serialize};
 
 use super::change::Change;
@@ -102,8 +103,13 @@ impl Remedy {
 
 fn result(now: &Outlook, then: &Outlook) -> String {
     let (label, answers) = (&then.summary.label, &then.answers);
-    if let Some(check) = then.summary.concerns().next() {
-        return format!("{label} ({} check)", check.label());
+    let open = then
+        .summary
+        .concerns()
+        .map(|check| check.kind.word().phrase);
+    let open = list(open, usize::MAX);
+    if !open.is_empty() {
+        return format!("{label} ({open})");
     }
     let is_more =
         |most: &u32| *most > answers.cluster.failures && Some(*most) > now.answers.tolerated();
@@ -136,8 +142,9 @@ fn remarks(action: &Action) -> Vec<String> {
             .iter()
             .filter(move |fix| fix.comes_last() == last)
     };
-    let of_fix =
-        |fix: &Fix| (!matches!(fix, Fix::InstallPreferences(_))).then(|| fix_sentence(fix));
+    let of_fix = |fix: &Fix| {
+        (!matches!(fix, Fix::EnableHa | Fix::InstallPreferences(_))).then(|| fix_sentence(fix))
+    };
     let sentences = action_sentences(action)
         .into_iter()
         .skip(fixes(false).count());

@@ -2,7 +2,6 @@
 
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
-use headroom::units::shown;
 use headroom::{Check, CheckState};
 use yew::prelude::*;
 
@@ -119,17 +118,14 @@ pub fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
 fn risks(page: Page<'_>, answers: &Answered) -> Html {
     let text = &answers.verdict;
     let reason = |check: &Check| {
-        // The headline is already on the page.
-        if check.finding == text.headline && !check.detail.is_empty() {
-            check.detail.clone()
+        // The finding of a failed capacity check is the headline, so its extent takes its place.
+        if (check.kind, check.state) == (CheckKind::Capacity, CheckState::Fail) {
+            format!("{} {}", answers.levels.caption, check.detail)
         } else {
             check.reason()
         }
     };
     let mut findings: Vec<String> = text.summary.concerns().map(reason).collect();
-    if text.summary.state(CheckKind::Capacity) == CheckState::Fail {
-        findings.insert(1, answers.levels.caption.clone());
-    }
     if findings.is_empty() {
         let outage = answers.times.rows.last().and_then(|row| row.cells.last());
         let outage = outage.filter(|cell| text.summary.status.recovers() && cell.text != "–");
@@ -149,7 +145,7 @@ fn risks(page: Page<'_>, answers: &Answered) -> Html {
     let more = findings.len().saturating_sub(MAX_FINDINGS) as u64;
     let plan = page.model.answered_plan();
     html! {
-        <ul class="report-list">
+        <ul class="report-list risks">
             { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ without_domain(plan, finding) }</li> }) }
             if more > 0 {
                 <li>{ "The full report has " }{ counted(more, "more finding", "more findings") }{ "." }</li>
@@ -172,7 +168,7 @@ fn letterhead(page: Page<'_>) -> Html {
     let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
     html! {
         <header class="letterhead">
-            <h2>{ shown(name.unwrap_or("Unnamed cluster")) }</h2>
+            <h2>{ name.unwrap_or("Unnamed cluster") }</h2>
             <p class="soft">{ "Failover capacity report · " }{ plan.platform_facts().name }{ " · " }<Date /></p>
         </header>
     }

@@ -81,7 +81,7 @@ pub fn changed_vms(preview: &Preview) -> Html {
     const ALWAYS_NAMED: usize = 3;
     html! {
         if preview.vms.rows.len() > ALWAYS_NAMED {
-            <Card title="VMs that change"><DataTable table={preview.vms.clone()} /></Card>
+            <div class="card"><DataTable table={preview.vms.clone()} /></div>
         }
     }
 }
