@@ -44,7 +44,7 @@ fn every_view_has_what_it_is_about() {
     let views = [
         ("plan", "id=\"vm-0-vms---memoryMib\""),
         ("hosts", "data-host=\"12\""),
-        ("migration", "id=\"times\""),
+        ("migration", "id=\"vm-times\""),
         ("maintenance", "id=\"night\""),
         ("outage", "id=\"year\""),
         ("growth", "id=\"frontier\""),
@@ -77,21 +77,6 @@ fn view_of(plan: &Plan, view: &str) -> String {
             ..start(&view)
         }),
     })
-}
-
-#[test]
-fn vms_that_are_alike_share_a_row() {
-    let mut plan = on_one_host();
-    let vm = |at: u64| VmGroup::new(&format!("web{at}"), Memory::from_gib(2), 2);
-    plan.vms.extend((0..12).map(vm));
-    let text = answered(&plan, "times");
-    let table = text.blocks.iter().find_map(|block| match block {
-        Block::Table(table) => Some(table),
-        _ => None,
-    });
-    let rows = table.expect("a table").rows.iter().map(|row| row.texts());
-    let rows: Vec<String> = rows.map(|row| row[..2].join(": ")).collect();
-    assert_eq!(rows, ["vm1: 11", "web0, web1 and 10 more: 12"]);
 }
 
 #[derive(Properties, PartialEq)]

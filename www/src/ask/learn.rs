@@ -8,14 +8,14 @@ use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};
 
-/// What does this text say, and how does the plan read with it?
+/// The values that a log contains, and the plan with them. There is no plan if it contains none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Learn(pub String);
 
 impl Ask for Learn {
     type Answer = (TextSection, Option<Plan>);
 
-    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        learned(&desk.plan(), &logs::migrations(&self.0))
+    fn answer(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+        learned(&cache.plan(), &logs::migrations(&self.0))
     }
 }

@@ -13,6 +13,7 @@
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`texts`] | Links, plan files and exports |
 //! | [`inventory`] | Import previews and imports |
+//! | [`migration`] | The calculator, the times of all VMs and the patch window |
 //! | [`learn`] | Calibration from migration logs |
 //! | [`fleet`] | The status of each cluster in an inventory |
 //!
@@ -31,6 +32,7 @@ pub mod fixes;
 pub mod fleet;
 pub mod inventory;
 pub mod learn;
+pub mod migration;
 pub mod pairs;
 pub mod proposal_link;
 mod tables;
@@ -177,6 +179,9 @@ questions! {
     texts::ToExport,
     fixes::ToScript,
     learn::Learn,
+    migration::EstimateVm,
+    migration::AllVmTimes,
+    migration::PatchWindow,
     inventory::CompareSlots,
 }
 

@@ -20,25 +20,25 @@ use crate::kit::dialog::close;
 use crate::kit::{Answer, Dialog, FAILURE, Shared, answer};
 use crate::state::{Action, Edit};
 
-/// The form, with what stands in its inputs.
+/// The form and the texts of its inputs.
 struct Tuning {
-    /// The plan that the texts are read on.
+    /// The plan to which the texts are applied.
     base: Rc<Plan>,
-    /// Names and texts.
+    /// The name and the text of each input.
     texts: Vec<(String, String)>,
     next: NextForm,
 }
 
 impl Tuning {
-    fn of(plan: &Rc<Plan>) -> Tuning {
-        Tuning::after(plan.clone(), step(plan, &[]))
+    fn new(plan: &Rc<Plan>) -> Tuning {
+        Tuning::from_form(plan.clone(), step(plan, &[]))
     }
 
-    /// The texts of a form as it was described.
-    fn after(base: Rc<Plan>, next: NextForm) -> Tuning {
+    /// A form with its initial texts.
+    fn from_form(base: Rc<Plan>, next: NextForm) -> Tuning {
         let inputs = next.form.parts.iter().flat_map(|part| &part.inputs);
         let mut texts: Vec<(String, String)> = inputs
-            .map(|input| (input.name.to_owned(), described(input)))
+            .map(|input| (input.name.to_owned(), initial_text(input)))
             .collect();
         if let Some(chooser) = &next.form.chooser {
             texts.push((ABOUT.to_owned(), chooser.chosen.clone()));
@@ -54,8 +54,8 @@ impl Tuning {
     }
 }
 
-/// What an input has in it when it is described.
-fn described(input: &Input) -> String {
+/// The text of an input before it is edited.
+fn initial_text(input: &Input) -> String {
     match input {
         Input {
             differs: true,
@@ -70,7 +70,7 @@ fn described(input: &Input) -> String {
 }
 
 impl Reducible for Tuning {
-    /// A name, and what was typed or chosen there.
+    /// The name of an input and its new text.
     type Action = (String, String);
 
     fn reduce(self: Rc<Self>, (name, text): (String, String)) -> Rc<Self> {
@@ -82,8 +82,8 @@ impl Reducible for Tuning {
         let next = step(&self.base, &texts);
         let base = self.base.clone();
         Rc::new(if next.is_about_others {
-            // What was entered about the others is in the plan.
-            Tuning::after(Rc::new(next.plan.clone()), next)
+            // Other VMs were selected, so the edits so far become the new base.
+            Tuning::from_form(Rc::new(next.plan.clone()), next)
         } else {
             Tuning { base, texts, next }
         })
@@ -93,8 +93,8 @@ impl Reducible for Tuning {
 /// The dialog.
 #[component]
 pub fn Settings(props: &AboutPlan) -> Html {
-    let tuning = use_reducer(|| Tuning::of(&props.plan));
-    // What the settings do; `Some(None)`: a worker has failed.
+    let tuning = use_reducer(|| Tuning::new(&props.plan));
+    // The effect of the settings. `Some(None)` means that the worker failed.
     let effect = use_state(|| None::<Option<Shared<Answer>>>);
     {
         let (effect, plan) = (effect.setter(), props.plan.clone());
@@ -138,7 +138,7 @@ pub fn Settings(props: &AboutPlan) -> Html {
     let parts = form.parts.iter().map(|part| {
         let chooser = form.chooser.as_ref().filter(|_| part.is_about_vms);
         html! {
-            <fieldset class="settings">
+            <fieldset>
                 <legend>{ part.title }</legend>
                 { for chooser.map(|chooser| choose(&tuning, chooser, &enter)) }
                 { for part.inputs.iter().map(|input| line(&tuning, input, &enter)) }
@@ -151,6 +151,7 @@ pub fn Settings(props: &AboutPlan) -> Html {
                 <p class="soft">{ "Empty fields use the default shown in gray." }</p>
                 <div class="tuning-inputs">{ for parts }</div>
                 <div class="tuning-effect">
+                    <h3>{ "Effect on live migration" }</h3>
                     <div class="advice" aria-live="polite">{ for effect.as_ref().map(shown) }</div>
                     <div class="dialog-buttons">
                         <button class="primary">{ "Apply" }</button>
@@ -162,7 +163,7 @@ pub fn Settings(props: &AboutPlan) -> Html {
     }
 }
 
-/// Which VMs the inputs below are about.
+/// Selects the VMs to which the following inputs apply.
 fn choose(tuning: &Tuning, chooser: &Chooser, enter: &Callback<(String, String)>) -> Html {
     let option = |(value, words): &(String, String)| {
         html! { <option value={value.clone()} selected={*value == chooser.chosen}>{ words }</option> }
@@ -179,7 +180,7 @@ fn choose(tuning: &Tuning, chooser: &Chooser, enter: &Callback<(String, String)>
     }
 }
 
-/// An input, with what there is to say about it.
+/// An input with its label, origin, message and hint.
 fn line(tuning: &Tuning, input: &Input, enter: &Callback<(String, String)>) -> Html {
     let (mark, source) = match (input.differs, input.origin) {
         (false, Some(Origin::Default { source, verified })) => {
@@ -190,13 +191,19 @@ fn line(tuning: &Tuning, input: &Input, enter: &Callback<(String, String)>) -> H
     let problem = input.problem.as_ref();
     let is_wrong = problem.is_some_and(|problem| problem.severity == Severity::Error);
     let message = problem.map(ToString::to_string).unwrap_or_default();
-    let holds = if input.differs {
+    let placeholder = if input.differs {
         "mixed"
     } else {
         &input.default
     };
     let shown = if input.choices.is_empty() {
-        text(tuning, input.name, holds, is_wrong.then_some("true"), enter)
+        text(
+            tuning,
+            input.name,
+            placeholder,
+            is_wrong.then_some("true"),
+            enter,
+        )
     } else {
         let chosen = tuning.text(input.name);
         let option = |key: &str, words: String| {
@@ -266,12 +273,12 @@ fn on_choice(name: &'static str, enter: &Callback<(String, String)>) -> Callback
     })
 }
 
-/// The `id` of an input, in letters that style sheets know.
+/// The `id` of an input, without characters that a CSS selector would have to escape.
 fn id(name: &str) -> String {
     format!("settings-{name}").replace(['.', '[', ']'], "-")
 }
 
-/// The `id` of the first input with a text that cannot be read.
+/// The `id` of the first invalid input.
 fn first_wrong(form: &Form) -> String {
     let mut inputs = form.parts.iter().flat_map(|part| &part.inputs);
     let is_wrong = |input: &&Input| {

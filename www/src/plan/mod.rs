@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::page::Page;
 use crate::state::{Field, Groups};
+pub use field::use_chosen;
 use groups::GroupTable;
 use inputs::Inputs;
 pub use targets::{Target, route_of, settles};

@@ -16,6 +16,7 @@ pub mod change;
 pub mod fixes;
 mod hosts;
 pub mod key_figures;
+pub mod migration;
 pub mod short_names;
 mod times;
 pub mod topic;
@@ -44,7 +45,6 @@ use crate::kit::Shared;
 
 pub use headroom::report::input::InputPlace;
 pub use hosts::{BarState, Fallout, HostBar, Hosts, Simulated};
-pub use times::longest_outage;
 
 /// Everything that the page shows of a plan at once.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]

@@ -8,14 +8,7 @@ use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::report::migration::rounded_time;
 
-/// The downtime of the VM that waits for longest when its host dies, from this table.
-pub fn longest_outage(times: &Table) -> Option<&str> {
-    let cell = times.rows.last()?.cells.last()?;
-    Some(&cell.text)
-}
-
-/// Half of the VMs, and the one that takes longest, each way that they go. Nothing is drawn from ranges: this
-/// comes with the verdict.
+/// The median and the slowest VM for each method. It is part of the verdict, so it samples no ranges.
 pub(super) fn in_short(plan: &Plan, times: &[VmTimes]) -> Table {
     let of = |name: &str, time: fn(&VmTimes) -> Option<Duration>| {
         let groups = plan.vms.iter().zip(times);

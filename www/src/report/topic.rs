@@ -1,26 +1,20 @@
 //! Topics that only the web app has, in addition to those of [`headroom::report::advice`].
 
 use headroom::assess::{Answers, assess};
-use headroom::chart::Drawing;
-use headroom::chart::curves::{Curves, curves};
 use headroom::model::Plan;
 use headroom::placement::Answer;
 use headroom::report::blocks::{Block, Table, TextSection};
-use headroom::report::migration::rounded_time;
-use headroom::report::migration::times::times_with_ranges;
-use headroom::report::migration::{drawing, outcome, picture, takeaway, typical_workload};
+use headroom::report::migration::picture;
 use headroom::report::placement::{moves, table as placement_rows};
-use headroom::report::words::exact_memory;
 use headroom::settings::Effort;
-use headroom::settings::choices::Choice;
 use headroom::units::count;
 
 /// The answer about a topic of the page; nothing if it is none, or nothing can be said.
 pub fn of_page(plan: &Plan, topic: &str) -> Option<TextSection> {
     let answer: fn(&Plan, &Answers) -> Option<TextSection> = match topic {
         "placement" => placement,
-        "times" => |plan, answers| Some(times_away(plan, answers)),
-        "curves" => growing,
+        "times" => downtime_ranges,
+        "curves" => |plan, answers| super::migration::speeds::describe(plan, &answers.migration),
         _ => return None,
     };
     let answers = assess(plan, Effort::INTERACTIVE).answers?;
@@ -69,60 +63,10 @@ fn placement(_: &Plan, answers: &Answers) -> Option<TextSection> {
     })
 }
 
-fn times_away(plan: &Plan, answers: &Answers) -> TextSection {
-    let times = &answers.migration;
-    let picture = picture(plan, times).map(|drawing| {
-        // The heading around it says the same.
-        Block::Picture(Drawing {
-            title: String::new(),
-            ..drawing
-        })
-    });
-    let table = Block::Table(times_with_ranges(plan, times, usize::MAX));
-    TextSection {
-        headline: takeaway(plan, times),
-        blocks: picture.into_iter().chain([table]).collect(),
-    }
-}
-
-/// How live migrations grow with memory, and what a faster link changes.
-fn growing(plan: &Plan, answers: &Answers) -> Option<TextSection> {
-    let workload = typical_workload(plan);
-    let grid = curves(plan, workload, &answers.migration)?;
-    let note = format!(
-        "Each line shows a VM with the workload “{}” and typical memory use. A cross marks where \
-         migration stops converging.",
-        workload.profile.word().phrase
-    );
+/// The ranges of each VM's downtime, for every method.
+fn downtime_ranges(plan: &Plan, answers: &Answers) -> Option<TextSection> {
     Some(TextSection {
         headline: String::new(),
-        blocks: vec![
-            Block::Picture(drawing(&grid, workload)),
-            Block::Note(note),
-            Block::details("Chart data", vec![Block::Table(table_of_curves(&grid))]),
-        ],
+        blocks: vec![Block::Picture(picture(plan, &answers.migration)?)],
     })
-}
-
-fn table_of_curves(grid: &Curves) -> Table {
-    let rows = grid.memories.iter().map(|memory| {
-        let points = grid.points.iter().filter(|point| point.memory == *memory);
-        let cells = points.map(|point| match point.live {
-            Some(live) => match live.times() {
-                Some(times) if live.converges() => {
-                    let (total, down) = (rounded_time(times.total), rounded_time(times.downtime));
-                    format!("{total}, downtime {down}")
-                }
-                _ => outcome(&live).to_owned(),
-            },
-            None => "–".to_owned(),
-        });
-        let first = [exact_memory(*memory)].into_iter();
-        first.chain(cells).collect::<Vec<String>>()
-    });
-    let mut table = Table::new("Live migration by memory and link speed", ["Memory"], rows);
-    table
-        .heads
-        .extend(grid.speeds.iter().map(ToString::to_string));
-    table
 }

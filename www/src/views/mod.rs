@@ -11,7 +11,6 @@ mod compare;
 mod failure;
 mod fixes;
 mod hosts;
-mod learning;
 mod matrix;
 mod migration;
 mod overview;

@@ -1,47 +1,60 @@
-//! The Migration section.
+//! The Migration section: the calculator, all VMs, the patch window and calibration.
+
+mod all_vms;
+mod calculator;
+mod calibrate;
+mod form;
+mod results;
+mod window;
 
 use yew::prelude::*;
 
-use super::topic::Topic;
-use super::{Page, learning};
+use super::Page;
+use crate::kit::{Card, sends};
+use crate::page::Opened;
 use crate::plan::inputs::Inputs;
 use crate::state::Field;
 
-/// The migration calculator.
-pub fn calculator(_: Page<'_>) -> Html {
-    Html::default()
+pub use calculator::calculator;
+pub use calibrate::calibrate;
+
+/// The migration times of the cluster's VMs.
+pub fn all_vms(page: Page<'_>) -> Html {
+    if page.model.answers().is_none() {
+        return page.without_answers();
+    }
+    let paths = [
+        "network.linkGigabitsPerSecond",
+        "network.links",
+        "network.sharePercent",
+    ];
+    let add_vms = html! { <a class="button" href="#/plan/vms" onclick={page.on_link("plan/vms")}>{ "Add VMs" }</a> };
+    html! { <all_vms::AllVms settings={settings(page, "Migration network", &paths)} {add_vms} /> }
 }
 
-/// Calibration from migration logs.
-pub fn calibrate(page: Page<'_>) -> Html {
-    html! { <learning::Learning dispatch={page.dispatch.clone()} /> }
+/// The rolling update of all hosts.
+pub fn patch_window(page: Page<'_>) -> Html {
+    if page.model.answers().is_none() {
+        return page.without_answers();
+    }
+    let paths = [
+        "operations.patchMinutes",
+        "operations.hostsAtOnce",
+        "network.concurrent",
+    ];
+    html! { <window::Window settings={settings(page, "Update settings", &paths)} /> }
 }
 
-/// Settings that a view is about, to be tried out beside its answers.
-fn tries(page: Page<'_>, paths: &[&'static str]) -> Html {
+/// The settings of the plan that affect a view most.
+fn settings(page: Page<'_>, title: &'static str, paths: &[&'static str]) -> Html {
     let inputs = Inputs::of(page);
     let input = |path: &&'static str| inputs.input(Field::Setting(path), false);
     html! {
-        <div class="settings tries no-print" role="group" aria-label="What if?">{ for paths.iter().map(input) }</div>
-    }
-}
-
-pub fn all_vms(page: Page<'_>) -> Html {
-    html! {
-        <>
-            { tries(page, &["network.linkGigabitsPerSecond", "network.sharePercent", "network.concurrent"]) }
-            <Topic topic="times" title="Downtime per VM" />
-            <Topic topic="curves" title="Effect of memory and link speed" />
-            <Topic topic="migration" title="Ranges and improvements" />
-        </>
-    }
-}
-
-pub fn patch_window(page: Page<'_>) -> Html {
-    html! {
-        <>
-            { tries(page, &["operations.patchMinutes", "operations.hostsAtOnce"]) }
-            <Topic topic="night" title="Maintenance window" />
-        </>
+        <Card {title} subtitle="Edits here change your cluster." class="migration-settings no-print">
+            <div class="migration-fields">{ for paths.iter().map(input) }</div>
+            <button type="button" class="plain" aria-haspopup="dialog" onclick={sends(page.open, Opened::Settings)}>
+                { "More migration settings…" }
+            </button>
+        </Card>
     }
 }

@@ -1,0 +1,261 @@
+//! The inputs of the migration calculator: their texts, their place in an address, and parsing.
+
+use headroom::model::bounds::MAX_VM_MEMORY;
+use headroom::model::{PlatformId, WorkloadProfile};
+use headroom::settings::choices::Choice;
+use headroom::units::{
+    ByteRate, DiskSpace, parse_bit_rate, parse_byte_rate, parse_count, parse_disk_space,
+    parse_memory, shown,
+};
+use headroom::{EstimateRequest, Memory, estimate};
+use serde::{Deserialize, Serialize};
+
+/// An input of the calculator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Input {
+    Platform,
+    Memory,
+    Link,
+    Workload,
+    Links,
+    InUse,
+    Storage,
+    Boot,
+    Disk,
+    DirtyRate,
+    Streams,
+}
+
+impl Input {
+    const REQUIRED: [Input; 4] = [Input::Platform, Input::Memory, Input::Link, Input::Workload];
+
+    /// The inputs that have a default when they are empty.
+    pub const ASSUMPTIONS: [Input; 7] = [
+        Input::Links,
+        Input::InUse,
+        Input::Storage,
+        Input::Boot,
+        Input::Disk,
+        Input::DirtyRate,
+        Input::Streams,
+    ];
+
+    fn all() -> impl Iterator<Item = Input> {
+        Input::REQUIRED.into_iter().chain(Input::ASSUMPTIONS)
+    }
+
+    /// The name in addresses, the label, and the unit of a bare number. Shared addresses depend on
+    /// the name and the unit.
+    pub fn words(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Input::Platform => ("platform", "Platform", ""),
+            Input::Memory => ("memory", "VM memory", "GiB"),
+            Input::Link => ("link", "Link speed", "GbE"),
+            Input::Workload => ("workload", "Workload", ""),
+            Input::Links => ("links", "Migration links", ""),
+            Input::InUse => ("in-use", "Memory in use", "GiB"),
+            Input::Storage => ("storage", "Storage throughput", "MB/s"),
+            Input::Boot => ("boot", "Time to boot", "s"),
+            Input::Disk => ("disk", "Local disks", "GB"),
+            Input::DirtyRate => ("dirty-rate", "Dirty rate", "MB/s"),
+            Input::Streams => ("streams", "Connections", ""),
+        }
+    }
+}
+
+/// The text of each input, as it was typed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Texts([String; 11]);
+
+/// Valid inputs.
+pub(super) struct Values {
+    pub request: EstimateRequest,
+    pub storage: Option<ByteRate>,
+    pub boot_seconds: Option<u32>,
+}
+
+/// A message for each invalid input.
+pub type Errors = Vec<(Input, String)>;
+
+const MAX_BOOT_SECONDS: u32 = 86_400;
+
+impl Texts {
+    /// Reads the parameters of an address. `platform` applies if they name none.
+    pub fn from_params(params: &[(String, String)], platform: PlatformId) -> Texts {
+        let mut texts = Texts(Default::default());
+        for input in Input::all() {
+            let given = params.iter().find(|(name, _)| name == input.words().0);
+            let default = match input {
+                Input::Platform => platform.facts().key,
+                Input::Memory => "32",
+                Input::Link => "10",
+                Input::Workload => WorkloadProfile::General.word().key,
+                _ => "",
+            };
+            let text = given.map_or_else(|| default.to_owned(), |(_, text)| decode(text));
+            texts = texts.with(input, text);
+        }
+        texts
+    }
+
+    /// The parameters of an address that gives the same result with any cluster open.
+    pub fn params(&self) -> Vec<(String, String)> {
+        let is_given =
+            |input: &Input| Input::REQUIRED.contains(input) || !self.get(*input).is_empty();
+        let param = |input: Input| (input.words().0.to_owned(), encode(self.get(input)));
+        Input::all().filter(is_given).map(param).collect()
+    }
+
+    pub fn get(&self, input: Input) -> &str {
+        &self.0[input as usize]
+    }
+
+    pub fn with(mut self, input: Input, text: String) -> Texts {
+        self.0[input as usize] = text;
+        self
+    }
+
+    pub(super) fn parse(&self) -> Result<Values, Errors> {
+        // If the memory is invalid, any memory in use passes.
+        let mut values = Values {
+            request: EstimateRequest::new(MAX_VM_MEMORY),
+            storage: None,
+            boot_seconds: None,
+        };
+        values.request.workload = Some(WorkloadProfile::General);
+        let mut errors = Errors::new();
+        for input in Input::all() {
+            let text = self.get(input).trim();
+            if text.is_empty() && !Input::REQUIRED.contains(&input) {
+                continue;
+            }
+            let before = values.request;
+            if let Err(message) = values.set(input, text) {
+                values.request = before;
+                errors.push((input, message));
+            }
+        }
+        if errors.is_empty() {
+            Ok(values)
+        } else {
+            Err(errors)
+        }
+    }
+}
+
+impl Values {
+    fn set(&mut self, input: Input, text: &str) -> Result<(), String> {
+        fn read<T>(parsed: Result<T, impl ToString>) -> Result<T, String> {
+            parsed.map_err(|error| error.to_string())
+        }
+        let memory = || read(parse_memory(text, Memory::from_gib(1)));
+        let number =
+            || read(parse_count(text)).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+        let unknown = |what| {
+            format!(
+                "The {what} “{}” is unknown. Choose one from the list.",
+                shown(text)
+            )
+        };
+        let request = &mut self.request;
+        match input {
+            Input::Memory if text.is_empty() => return Err("Enter the VM's memory.".to_owned()),
+            Input::Platform => {
+                let found = PlatformId::all().find(|id| id.facts().key == text);
+                request.platform = Some(found.ok_or_else(|| unknown("platform"))?);
+            }
+            Input::Workload => {
+                let found = WorkloadProfile::of_key(text);
+                request.workload = Some(found.ok_or_else(|| unknown("workload"))?);
+            }
+            Input::Memory => request.memory = memory()?,
+            Input::Link => request.link_speed = Some(read(parse_bit_rate(text))?),
+            Input::Links => request.links = Some(number()?),
+            Input::Streams => request.streams = Some(number()?),
+            Input::InUse => request.memory_in_use = Some(memory()?),
+            Input::DirtyRate => request.dirty_rate = Some(read(parse_byte_rate(text))?),
+            Input::Disk => {
+                let disk = read(parse_disk_space(text, DiskSpace::from_gigabytes(1)))?;
+                request.disk = (disk.bytes() > 0).then_some(disk);
+            }
+            Input::Storage => match read(parse_byte_rate(text))? {
+                rate if rate.bytes_per_second() > 0 => self.storage = Some(rate),
+                _ => return Err("Enter a throughput greater than zero.".to_owned()),
+            },
+            Input::Boot => match number() {
+                Ok(seconds @ 0..=MAX_BOOT_SECONDS) => self.boot_seconds = Some(seconds),
+                _ => return Err("Enter whole seconds, at most 86,400.".to_owned()),
+            },
+        }
+        // The core does not name the invalid field, so each input is validated as it is added.
+        let checked = estimate(request).map(drop);
+        checked.map_err(|problem| format!("{} {}", problem.cause, problem.action))
+    }
+}
+
+/// Percent-encodes a text, so that any typed character survives in an address.
+fn encode(text: &str) -> String {
+    let encoded = |byte: u8| match byte {
+        b'.' | b'-' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z' => char::from(byte).to_string(),
+        other => format!("%{other:02X}"),
+    };
+    text.bytes().map(encoded).collect()
+}
+
+fn decode(text: &str) -> String {
+    let mut parts = text.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        let escaped = part.split_at_checked(2);
+        let escaped =
+            escaped.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
+        let (byte, rest) = escaped.unwrap_or((b'%', part));
+        bytes.push(byte);
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Input, PlatformId, Texts};
+
+    fn defaults() -> Texts {
+        Texts::from_params(&[], PlatformId::Proxmox)
+    }
+
+    #[test]
+    fn an_address_restores_every_text_on_another_platform() {
+        let typed = |texts: Texts, input| texts.with(input, format!("{input:?} 1,5 &#=%ü"));
+        for texts in [defaults(), Input::all().fold(defaults(), typed)] {
+            let params = texts.params();
+            assert!(
+                params
+                    .iter()
+                    .all(|(_, value)| !value.contains(['&', '#', ' ']))
+            );
+            assert_eq!(Texts::from_params(&params, PlatformId::HyperV2022), texts);
+        }
+    }
+
+    #[test]
+    fn an_error_belongs_to_its_input() {
+        for (input, text, expected) in [
+            (Input::Platform, "esx", "“esx” is unknown"),
+            (Input::Memory, "", "Enter the VM's memory"),
+            (Input::Memory, "0", "greater than zero"),
+            (Input::Link, "fast", "is not a number"),
+            (Input::Links, "99999999999", "exceeds 255"),
+            (Input::InUse, "33", "exceeds the VM's memory"),
+            (Input::Storage, "0", "greater than zero"),
+            (Input::Boot, "1e9", "whole seconds"),
+        ] {
+            let errors = defaults().with(input, text.to_owned()).parse().err();
+            let errors = errors.unwrap_or_default();
+            assert!(
+                matches!(&errors[..], [(at, message)] if *at == input && message.contains(expected)),
+                "{text}: {errors:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! The results of the Migration section, as workers prepare them for drawing.
+
+pub mod all_vms;
+pub mod bars;
+pub mod calculator;
+pub mod inputs;
+pub mod speeds;
+pub mod window;
+
+use headroom::base::Status;
+use headroom::migration::band::Range;
+use headroom::model::Plan;
+use headroom::model::platform::MoveTool;
+use headroom::report::migration::time_cell;
+use headroom::units::{BitRate, Memory, count, fixed, significant};
+use serde::{Deserialize, Serialize};
+
+/// One large value, with its range and an explanation.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct ResultCard {
+    pub title: String,
+    /// A time, or a few words if there is none.
+    pub value: String,
+    /// What the time measures. Empty if the value is not a time.
+    pub unit: String,
+    pub range: String,
+    pub text: String,
+    pub warning: Option<(Status, String)>,
+    /// Whether this is the main or the best result.
+    pub is_highlighted: bool,
+}
+
+impl ResultCard {
+    fn timed(title: &str, range: &Range, unit: &str, text: impl Into<String>) -> ResultCard {
+        let cell = time_cell(range);
+        let range = match cell.between.as_str() {
+            "" => String::new(),
+            between => format!("Likely {between}"),
+        };
+        ResultCard {
+            unit: unit.to_owned(),
+            range,
+            ..ResultCard::untimed(title, &cell.text, text)
+        }
+    }
+
+    fn untimed(title: &str, value: &str, text: impl Into<String>) -> ResultCard {
+        ResultCard {
+            title: title.to_owned(),
+            value: value.to_owned(),
+            text: text.into(),
+            ..ResultCard::default()
+        }
+    }
+}
+
+const LIVE: &str = "Live migration";
+const QUICK: &str = "Quick migration";
+const FAILURE: &str = "Host failure";
+
+/// The name of a saved-state move. Only Microsoft's platforms have a quick migration.
+fn quick_name(plan: &Plan) -> &'static str {
+    match plan.platform_facts().move_tool {
+        MoveTool::ClusterExe | MoveTool::FirstPowerShell | MoveTool::PowerShell => QUICK,
+        _ => "Suspend and resume",
+    }
+}
+
+/// Explains a saved-state move, and states if the platform has no quick migration.
+fn quick_text(plan: &Plan) -> String {
+    match quick_name(plan) {
+        QUICK => "The VM is saved to disk and restored. Connections drop.".to_owned(),
+        _ => format!(
+            "{} has no quick migration. This is the time to save a VM to disk and restore it.",
+            plan.platform_facts().name
+        ),
+    }
+}
+
+/// A link speed in Gbit/s, without its unit.
+fn gigabits(speed: BitRate) -> String {
+    significant(speed.bits_per_second() as f64 / 1e9)
+}
+
+/// A link speed such as `25 GbE`.
+fn ethernet(speed: BitRate) -> String {
+    format!("{} GbE", gigabits(speed))
+}
+
+/// Memory in whole GiB, or with two significant digits below 10 GiB.
+fn whole_memory(memory: Memory) -> String {
+    match memory.gib() {
+        gib if gib < 0.1 => memory.to_string(),
+        gib if gib < 10.0 => format!("{} GiB", fixed(gib, 1)),
+        gib => format!("{} GiB", count(gib.round() as u64)),
+    }
+}

@@ -1,0 +1,203 @@
+//! The patch window: its duration, its timeline, and the core's tables as details.
+
+use std::time::Duration;
+
+use headroom::Analysis;
+use headroom::analysis::Scope;
+use headroom::base::Status;
+use headroom::base::words::{counted, vms};
+use headroom::chart::Drawing;
+use headroom::cluster::HostIndex;
+use headroom::migration::schedule::{Lane, PatchNight, Way};
+use headroom::report::blocks::Block;
+use headroom::report::migration::{rounded_time, with_range};
+use headroom::report::operations::describe_night;
+use serde::{Deserialize, Serialize};
+
+use super::ResultCard;
+use crate::kit::Shared;
+use crate::kit::names::shared_domain;
+use crate::report::short_names;
+
+/// The content of the Patch window tab.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct WindowTimes {
+    /// The duration, the longest downtime and the slowest drain.
+    pub cards: Vec<ResultCard>,
+    /// The failures that are tolerated during the update, and what it shuts down.
+    pub findings: String,
+    /// Whether the cluster meets its target throughout, with every VM and service running.
+    pub is_uneventful: bool,
+    pub timeline: Shared<Drawing>,
+    pub notes: Vec<String>,
+    /// Collapsed tables and derivations.
+    pub details: Vec<Block>,
+}
+
+/// Describes the rolling update. `None` if the plan has errors.
+pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
+    let analysis = analysis.scoped(Scope::Maintenance);
+    let plan = analysis.plan();
+    let text = short_names::section(plan, describe_night(&analysis)?);
+    let (cluster, night) = (&analysis.answers()?.cluster, analysis.patch_night()?);
+    let maintenance = analysis.maintenance()?;
+    let domain = shared_domain(plan).unwrap_or_default();
+    let name = |host| {
+        let name = cluster.host_name(host);
+        name.strip_suffix(domain).unwrap_or(&name).to_owned()
+    };
+    let total = &maintenance.ranges.total;
+    let mut cards = vec![ResultCard {
+        is_highlighted: true,
+        ..ResultCard::timed("Patch window", total, "in total", waves(night))
+    }];
+    let steps = &night.schedule.steps;
+    let shuts_down = steps
+        .iter()
+        .any(|step| matches!(step.way, Way::ShutDown(_)));
+    let stops = night.waves.iter().any(|wave| wave.stops());
+    let (warning, cause) = match (stops, shuts_down) {
+        (true, _) => (
+            Some("Cluster stops"),
+            "Every VM is down while the cluster is stopped.",
+        ),
+        (_, true) => (
+            Some("VMs shut down"),
+            "A VM that cannot move is down while its host is patched.",
+        ),
+        _ => (None, "The sum for one VM, which moves away and back."),
+    };
+    cards.push(ResultCard {
+        warning: warning.map(|word| (Status::Broken, word.to_owned())),
+        ..ResultCard::timed(
+            "VM downtime",
+            &maintenance.ranges.longest(),
+            "longest",
+            cause,
+        )
+    });
+    let drains = maintenance
+        .drains
+        .iter()
+        .zip(&maintenance.drain_ranges)
+        .rev();
+    let slowest = drains.max_by_key(|(_, ranges)| ranges.total.likely);
+    cards.extend(slowest.and_then(|(drain, ranges)| {
+        let host = name(*drain.wave.hosts.first()?);
+        let text = format!(
+            "Draining {host} alone, with {}.",
+            vms(drain.schedule.steps.len() as u64)
+        );
+        Some(ResultCard::timed(
+            "Host drain",
+            &ranges.total,
+            "slowest",
+            text,
+        ))
+    }));
+
+    let (mut timeline, mut notes, mut details) = (None, Vec::new(), Vec::new());
+    for mut block in text.blocks {
+        drop_zero_parts(&mut block);
+        match block {
+            Block::Picture(drawing) if timeline.is_none() => {
+                timeline = Some(rounded(drawing, name, &night.schedule.lanes));
+            }
+            // Its caption repeats the drain card.
+            Block::Picture(drawing) => {
+                let drawing = Drawing {
+                    caption: String::new(),
+                    ..drawing
+                };
+                details.push(Block::details(
+                    "Timeline of the slowest drain",
+                    vec![Block::Picture(drawing)],
+                ));
+            }
+            Block::Table(table) => details.push(Block::details(
+                table.caption.clone(),
+                vec![Block::Table(table)],
+            )),
+            Block::Note(note) => notes.push(note),
+            Block::Details(_) => details.push(block),
+        }
+    }
+    // The headline opens with the duration, which the first card shows.
+    let findings = text.headline.split_once(&format!("{}.", with_range(total)));
+    Some(WindowTimes {
+        cards,
+        findings: findings
+            .map_or(&*text.headline, |(_, rest)| rest.trim())
+            .to_owned(),
+        is_uneventful: !shuts_down
+            && maintenance.service_outages.is_empty()
+            && night.waves.iter().all(|wave| wave.is_proved()),
+        timeline: Shared::new(timeline?),
+        notes,
+        details,
+    })
+}
+
+fn waves(night: &PatchNight) -> String {
+    let hosts = counted(night.schedule.lanes.len() as u64, "host", "hosts");
+    match night.hosts_at_once {
+        0 | 1 => format!("Patching {hosts}, one at a time."),
+        most => format!(
+            "Patching {hosts} in {} of at most {most}.",
+            counted(night.waves.len() as u64, "wave", "waves")
+        ),
+    }
+}
+
+/// The timeline with two significant digits. Its last rows are the hosts.
+fn rounded(mut timeline: Drawing, name: impl Fn(HostIndex) -> String, lanes: &[Lane]) -> Drawing {
+    let between = |from: Duration, to: Duration| rounded_time(to.saturating_sub(from));
+    for (row, lane) in timeline.rows.iter_mut().rev().zip(lanes.iter().rev()) {
+        row.figure = between(lane.start, lane.refilled);
+    }
+    let slowest = lanes
+        .iter()
+        .rev()
+        .max_by_key(|lane| lane.refilled.saturating_sub(lane.start));
+    timeline.caption = slowest.map_or(String::new(), |lane| {
+        format!(
+            "{} takes longest, with {} to drain, {} to patch and {} to refill.",
+            name(lane.host),
+            between(lane.start, lane.empty),
+            between(lane.empty, lane.patched),
+            between(lane.patched, lane.refilled)
+        )
+    });
+    timeline
+}
+
+/// Shortens `4 min 00 s` to `4 min` in tables. They keep their precision, so that they add up.
+fn drop_zero_parts(block: &mut Block) {
+    let shorten =
+        |text: &mut String| *text = text.replace(" min 00 s", " min").replace(" h 00 min", " h");
+    match block {
+        Block::Table(table) => {
+            shorten(&mut table.caption);
+            for cell in table.rows.iter_mut().flat_map(|row| &mut row.cells) {
+                shorten(&mut cell.text);
+            }
+        }
+        Block::Details(details) => details.blocks.iter_mut().for_each(drop_zero_parts),
+        Block::Note(_) | Block::Picture(_) => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::ask::{at_once, migration::PatchWindow};
+    use crate::state::example;
+
+    #[test]
+    fn the_duration_is_stated_once_and_times_have_no_zero_parts() {
+        let found = at_once(PatchWindow, &example::plan()).expect("a schedule");
+        assert!(found.cards[0].text.starts_with("Patching 12 hosts"));
+        assert!(!found.findings.is_empty() && !found.findings.contains("Patching"));
+        let shown = format!("{found:?}");
+        assert!(!shown.contains(" 00 s"), "{shown}");
+    }
+}
