@@ -54,35 +54,27 @@ test('every chart has something to read, and says it in one place', async (t) =>
   assert.deepEqual(problems, []);
 });
 
-for (const [what, options] of [
-  ['wide and dark', { viewport: { width: 1440, height: 900 }, colorScheme: 'dark' }],
-  ['narrow and light', { viewport: { width: 390, height: 844 } }],
-]) {
-  test(`a plan is presented screen by screen, ${what}`, async (t) => {
-    const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t), { hash: '#/present' });
-    const screen = page.getByRole('status').getByText(/^\d of 6$/);
-    const settled = () =>
-      page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
-    await page.getByRole('heading', { name: /Any 1 of 12 hosts can fail/ }).waitFor();
-    for (let number = 1; number <= 6; number += 1) {
-      assert.equal(await screen.innerText(), `${number} of 6`);
-      await settled();
-      assert.equal(await page.locator('main section').filter({ visible: true }).count() >= 1, true);
-      assert.equal(await page.getByRole('tab').filter({ visible: true }).count(), 0);
-      assert.deepEqual(await accessibilityProblems(page), [], `screen ${number}`);
-      const scrollWidth = await page.evaluate(() => document.documentElement.scrollWidth);
-      assert.ok(scrollWidth <= options.viewport.width, `screen ${number}: ${scrollWidth}`);
-      await page.keyboard.press('PageDown');
-    }
-    await page.getByRole('button', { name: '← Previous' }).click();
-    await page.keyboard.press('ArrowLeft');
-    assert.equal(await screen.innerText(), '4 of 6');
-    assert.match(page.url(), /#\/present\/4$/);
-    await page.reload();
-    await appStarted(page);
-    assert.equal(await screen.innerText(), '4 of 6');
-    await page.keyboard.press('Escape');
-    await page.getByRole('tab', { name: 'Overview', exact: true, selected: true }).waitFor();
-    assert.deepEqual(problems, []);
-  });
-}
+test('a plan is presented slide by slide', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t, { viewport: { width: 390, height: 844 } }), await servePage(t), { hash: '#/present' });
+  const slide = page.getByRole('status').getByText(/^\d of 6$/);
+  await page.getByRole('heading', { name: /Any 1 of 12 hosts can fail/ }).waitFor();
+  for (let number = 1; number <= 6; number += 1) {
+    assert.equal(await slide.innerText(), `${number} of 6`);
+    await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
+    assert.equal(await page.locator('.slides > section').filter({ visible: true }).count(), 1);
+    assert.equal(await page.getByRole('navigation', { name: 'Sections' }).count(), 0);
+    assert.deepEqual(await accessibilityProblems(page), [], `slide ${number}`);
+    assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= 390, `slide ${number}`);
+    await page.keyboard.press('PageDown');
+  }
+  await page.getByRole('button', { name: '← Previous' }).click();
+  await page.keyboard.press('ArrowLeft');
+  assert.equal(await slide.innerText(), '4 of 6');
+  assert.match(page.url(), /#\/present\/4$/);
+  await page.reload();
+  await appStarted(page);
+  assert.equal(await slide.innerText(), '4 of 6');
+  await page.keyboard.press('Escape');
+  await page.locator('#view.is-overview').waitFor();
+  assert.deepEqual(problems, []);
+});

@@ -4,13 +4,18 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { inflateSync } from 'node:zlib';
 import { getDocumentProxy } from 'unpdf';
-import { accessibilityProblems, launchBrowser, openPage, openPlan, openView, servePage, viewOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, launchBrowser, openPage, openView, servePage, settled, viewOf } from './harness.mjs';
+import { plain } from './js-plans.mjs';
 import { rvtools } from './workbook.mjs';
 
-const name = (page) => page.getByLabel('Plan name');
+async function openFile(page, plan) {
+  const name = `${plan.name}.json`.replace(/[<>/]/g, '');
+  await page.locator('input[type=file]').first().setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
+  await page.getByText(`Opened “${name}”`).waitFor();
+}
 
 async function exports(page) {
-  await page.getByRole('button', { name: 'Export' }).click();
+  await chooseFromMenu(page, 'Export…');
   return page.getByRole('dialog', { name: 'Export' });
 }
 
@@ -25,9 +30,9 @@ async function saved(page, label) {
 
 test('every kind of file is written when it is asked for', async (t) => {
   const served = await servePage(t);
-  const { page, problems } = await openPage(await launchBrowser(t), served);
-  await page.waitForTimeout(400);
-  const dialog = await exports(page);
+  const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '#/short' });
+  await page.getByRole('button', { name: 'Export files…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.waitFor();
   assert.deepEqual(await accessibilityProblems(page), []);
   const report = await saved(page, 'Save: Report, Markdown');
@@ -44,7 +49,7 @@ test('every kind of file is written when it is asked for', async (t) => {
   assert.match(moves.bytes.toString(), /^# Headroom, plan: /);
   const charts = ['host load', 'failures survived', 'live migrations', 'the maintenance window', 'the slowest host drain', 'recovery from a host failure', 'yearly downtime', 'headroom for two VM sizes'];
   for (const chart of charts.map((of) => `Chart of ${of}`)) {
-    const svg = await saved(page, `Save: ${chart}, SVG or PNG`);
+    const svg = await saved(page, `SVG: ${chart}, SVG or PNG`);
     assert.match(svg.name, /\.svg$/);
     assert.match(svg.bytes.toString(), /^<svg xmlns=/);
     const png = await saved(page, `PNG: ${chart}, SVG or PNG`);
@@ -74,10 +79,7 @@ function colours(png) {
 
 test('a plan with errors has a report of them, and no placement', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  const document = { format: 'headroom-plan', version: 1, name: 'No hosts', platform: 'proxmox-ve' };
-  const buffer = Buffer.from(JSON.stringify(document));
-  await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
-  await page.getByText('Opened “plan.json”').waitFor();
+  await openFile(page, { format: 'headroom-plan', version: 1, name: 'No hosts', platform: 'proxmox-ve' });
   const dialog = await exports(page);
   await dialog.getByRole('button', { name: 'Save: Proposed placement, CSV' }).click();
   await dialog.getByText('There is nothing to export').waitFor();
@@ -91,9 +93,8 @@ test('a shared plan is compared with the own one', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
   const { page, problems } = await openPage(context, served);
-  await openPlan(page);
-  await name(page).fill('<b>theirs</b>');
-  await page.getByRole('textbox', { name: 'Failures to tolerate' }).fill('2');
+  const plan = plain([64, 64, 64], [[8, 0], [8, 1]]);
+  await openFile(page, { ...plan, name: '<b>theirs</b>', policy: { ...plan.policy, tolerate: 2 } });
   await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByLabel('The whole plan, with names').check();
@@ -101,9 +102,8 @@ test('a shared plan is compared with the own one', async (t) => {
   await page.getByText('Copied.').waitFor();
   const { hash } = new URL(await page.evaluate(() => globalThis.copied));
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await name(page).fill('mine');
-  await page.getByRole('textbox', { name: 'Failures to tolerate' }).fill('1');
-  await page.waitForTimeout(600);
+  await openFile(page, { ...plan, name: 'mine' });
+  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('mine'));
   await page.evaluate((to) => { location.hash = to; }, hash);
   await page.getByRole('button', { name: 'Compare with my plan' }).click();
   const dialog = viewOf(page, 'compare');
@@ -111,9 +111,9 @@ test('a shared plan is compared with the own one', async (t) => {
   const row = (head) => dialog.getByRole('row').filter({ has: page.getByRole('rowheader', { name: head, exact: true }) }).first();
   assert.match(await row('Name').innerText(), /mine\s+<b>theirs<\/b>/);
   assert.match(await row('Failures to tolerate').innerText(), /1\s+2\s+\+1/);
-  assert.match(await row('Verdict').innerText(), /Any 1 of 12 hosts can fail/);
+  assert.match(await row('Verdict').innerText(), /Any 1 of 3 hosts can fail/);
   assert.deepEqual(await accessibilityProblems(page), []);
-  assert.equal(await name(page).inputValue(), '<b>theirs</b>');
+  assert.equal(await page.locator('.menu > summary').innerText(), '<b>theirs</b>');
   assert.deepEqual(problems, []);
 });
 
@@ -122,7 +122,7 @@ async function printed(page, report) {
   await openView(page, report);
   await page.getByRole('button', { name: 'Print or save as PDF' }).waitFor();
   // Everything is worked out before anybody prints it.
-  await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
+  await settled(page);
   const pdf = await getDocumentProxy(new Uint8Array(await page.pdf({ format: 'A4' })));
   const numbers = Array.from({ length: pdf.numPages }, (_, at) => at + 1);
   return Promise.all(numbers.map(async (number) => {
@@ -142,22 +142,18 @@ async function controlsOnPaper(page) {
   return controls.evaluateAll((found) => found.map((control) => control.outerHTML));
 }
 
-test('the short report has one page or two, with what somebody needs who decides', async (t) => {
+test('the summary has one page, and the full report has every result and no controls', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  const pages = await printed(page, 'Short report');
-  assert.ok(pages.length <= 2, `${pages.length} pages`);
-  const text = inOneLine(pages);
-  for (const part of [/^Example: 120 virtual servers on 12 hosts/, /Safe Any 1 of 12 hosts can fail/, /Host failure 5\.3 min/, /17 more VMs/, /1 more host of 96 GiB/, /Hosts fail simultaneously/]) {
-    assert.match(text, part);
+  const summary = await printed(page, 'short');
+  assert.equal(summary.length, 1);
+  for (const part of [/^Example: 120 virtual servers on 12 hosts/, /Today Safe Any 1 of 12 hosts can fail/, /slowest VM is down for about 7\.3 min/, /more 8 GiB VMs 17/, /Nothing needs fixing\. Add one 96 GiB host Optional/, /Hosts fail simultaneously/]) {
+    assert.match(inOneLine(summary), part);
   }
   assert.equal(await page.getByRole('img', { name: 'A link to this plan, without names' }).count(), 1);
   assert.deepEqual(await controlsOnPaper(page), []);
-  assert.deepEqual(problems, []);
-});
+  await page.emulateMedia({ media: null });
 
-test('on paper there is every answer, and nothing to press or to fill in', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  const pages = await printed(page, 'Full report');
+  const pages = await printed(page, 'report');
   assert.ok(pages.length >= 4 && pages.length <= 26, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
@@ -191,7 +187,7 @@ test('a large plan is printed whole', async (t) => {
   await page.locator('input[type=file]').setInputFiles([{ name: 'export.xlsx', mimeType: 'application/octet-stream', buffer }]);
   await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click();
   await page.getByText(/Opened “export.xlsx”/).waitFor();
-  const pages = await printed(page, 'Full report');
+  const pages = await printed(page, 'report');
   assert.ok(pages.length >= 10, `${pages.length} pages`);
   const text = inOneLine(pages);
   const names = await page.getByRole('table', { name: /^Proposed placement, and where/ }).locator('tbody th').allTextContents();

@@ -106,7 +106,7 @@ test('without workers everything works on the page itself', async (t) => {
   await page.locator('.strip').getByText(/Not safe/).waitFor();
   await keeps(page, '49152');
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('dialog').getByText(/without names: \d+ characters/).waitFor();
+  await page.getByRole('dialog').getByText(/^\d+ characters/).first().waitFor();
 });
 
 test('where the script of workers never arrives, a plan that is opened is answered and kept', async (t) => {
@@ -354,15 +354,24 @@ test('a range from a spreadsheet goes into the table, which can be sorted and ch
   assert.deepEqual(problems, []);
 });
 
-test('what is tried out is kept or taken back', async (t) => {
+test('what-if controls open a preview and leave the plan unchanged', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const side = (name) => page.getByRole('region', { name, exact: true });
+  await page.getByText('What if I add hosts or VMs?').click();
   await page.getByRole('button', { name: 'More: More hosts like hv10' }).click();
-  await page.locator('.strip').getByText('Any 1 of 13 hosts can fail').waitFor();
-  await page.getByRole('button', { name: 'Reset', exact: true }).click();
-  await page.locator('.strip').getByText('Any 1 of 12 hosts can fail').waitFor();
-  await page.getByRole('button', { name: 'More: More hosts like hv10' }).click();
-  await page.getByRole('button', { name: 'Keep', exact: true }).click();
-  await page.locator('.strip').getByText('Any 1 of 13 hosts can fail').waitFor();
-  assert.equal(await page.getByText('The results include your what-if changes').count(), 0);
+  await side('After this change').getByText('Any 1 of 13 hosts can fail').waitFor();
+  await side('Today').getByText('Any 1 of 12 hosts can fail').waitFor();
+  const vms = page.getByLabel('More VMs of 8 GiB', { exact: true });
+  await vms.fill('lots');
+  await vms.blur();
+  await page.getByRole('alert').getByText('Enter a whole number from 0 to 10,000.').waitFor();
+  await vms.fill('100');
+  await vms.blur();
+  await side('After this change').getByText('Not safe').waitFor();
+  await page.getByRole('heading', { name: 'Add one 160 GiB host, add 100 VMs' }).waitFor();
+  await page.getByRole('button', { name: 'Discard' }).click();
+  await page.getByRole('heading', { level: 1, name: /Any 1 of 12 hosts can fail/ }).waitFor();
+  assert.equal(await side('Proposed change').count(), 0);
+  assert.equal(await saved(page), null);
   assert.deepEqual(problems, []);
 });

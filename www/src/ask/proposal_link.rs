@@ -246,12 +246,15 @@ mod tests {
     #[test]
     fn a_version_1_link_opens() {
         let fragment = include_str!("../../tests/proposal-v1.txt").trim();
-        assert_eq!(
-            opened(fragment),
-            (cluster(), enlarged()),
-            "{}",
-            shared(&cluster(), &enlarged(), true)
+        assert_eq!(opened(fragment), (cluster(), enlarged()));
+        let [a, b, c, x, y] =
+            ["a", "b", "c", "x", "y"].map(|name| VmGroup::new(name, Memory::ZERO, 1));
+        let groups = restored(
+            &[a.clone(), b, c.clone()],
+            "1-1-1-1-0-0",
+            &[x.clone(), y.clone()],
         );
+        assert_eq!(groups, Some(vec![a, x, c, y]));
     }
 
     #[test]
