@@ -244,6 +244,33 @@ export async function openView(page, key) {
 /** Opens the Hosts tab of the inventory. */
 export const openPlan = (page) => openView(page, 'plan');
 
+/**
+ * Opens the tab of an inventory field, unfolds it and returns its input. The id is that of the input, such as
+ * `plan-name`, `vm-2-vms---priority` or `setting-policy-tolerate`. A host or VM must be among the rendered rows.
+ */
+export async function openField(page, id) {
+  const input = page.locator(`#${id}`);
+  if (await input.isVisible()) return input;
+  const [kind, row] = id.split('-');
+  const views = { vm: 'plan/vms', pool: 'plan/storage', service: 'plan/policy', rule: 'affinity' };
+  await openView(page, views[kind] ?? 'plan');
+  if (kind === 'setting') {
+    await page.locator('#search-settings').fill(id.slice('setting-'.length).replaceAll('-', '.'));
+    await page.locator(`[data-field="${id}"]`).click();
+  } else if (kind === 'rule') {
+    await page.locator('.rule-line > button').nth(Number(row)).click();
+  } else if (!(await input.isVisible())) {
+    const name = page.locator(`#${kind}-${row}-${kind}s---name`);
+    const around = page.locator('.row, .item').filter({ has: name });
+    for (const fold of ['.unfold', '.more-settings']) {
+      const button = around.locator(`${fold}[aria-expanded=false]`);
+      if (!(await input.isVisible()) && (await button.count())) await button.click();
+    }
+  }
+  await input.waitFor();
+  return input;
+}
+
 /** Chooses an item of the cluster menu. */
 export async function chooseFromMenu(page, name) {
   await page.locator('.menu > summary').click();

@@ -7,6 +7,7 @@
 //! | [`judging`] | Assesses the clusters of an inventory |
 //! | [`proposing`] | Assesses the proposal and keeps it in the URL |
 //! | [`keep`] | Saves the plan to local storage or the URL |
+//! | [`remarks`] | Saves and restores the remarks of an import |
 //! | [`navigation`], [`top`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
 mod answering;
@@ -16,6 +17,7 @@ mod navigation;
 mod notices;
 mod opening;
 mod proposing;
+mod remarks;
 mod top;
 
 use std::rc::Rc;
@@ -68,6 +70,7 @@ pub fn App(props: &AppProps) -> Html {
     answering::use_answers(&model, &dispatch);
     proposing::use_proposal(&model, &dispatch);
     judging::use_judging(&model, &dispatch);
+    remarks::use_stored_remarks(&model, &dispatch);
     notices::use_passing(&model.notices, &dispatch);
     use_effect_with(model.look.clone(), address::show);
     use_effect_with(routes::current(&model).key, |_| page::show_view());

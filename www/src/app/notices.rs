@@ -3,25 +3,32 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use headroom::base::Status;
 use yew::prelude::*;
 
 use crate::browser::page::take_new_version;
-use crate::kit::sends;
+use crate::kit::{Icon, icon, sends};
 use crate::page::{Opened, Page};
 use crate::state::{Action, Notice, Offer, Tone, example};
 
-/// Milliseconds after which a message is gone that nobody has to do anything about.
-const PASSING: u32 = 12_000;
+/// How long a confirmation stays, in milliseconds. One with a button to act on stays longer.
+fn duration(notice: &Notice) -> u32 {
+    match notice.offer {
+        None | Some(Offer::StartAfresh) => 5_000,
+        Some(_) => 12_000,
+    }
+}
 
-/// Dismisses the message that is shown after a while, if it may go.
+/// Dismisses a confirmation after its time.
 #[hook]
 pub fn use_passing(notices: &[Notice], dispatch: &Callback<Action>) {
     let dispatch = dispatch.clone();
     let shown = (notices.len(), notices.last().cloned());
     use_effect_with(shown, move |(number, shown)| {
-        let is_passing = shown.as_ref().is_some_and(Notice::is_passing);
+        let passing = shown.as_ref().filter(|notice| notice.is_passing());
         let dismiss = Action::Dismiss(number.saturating_sub(1));
-        let timer = is_passing.then(|| Timeout::new(PASSING, move || dispatch.emit(dismiss)));
+        let timer =
+            passing.map(|notice| Timeout::new(duration(notice), move || dispatch.emit(dismiss)));
         move || drop(timer)
     });
 }
@@ -34,7 +41,7 @@ pub fn notices(page: Page<'_>) -> Html {
             if model.is_shared() {
                 { shared_banner(page) }
             }
-            <div role="status">
+            <div class="toasts" role="status">
                 { for model.notices.iter().enumerate().next_back().map(|(at, notice)| one(page, at, notice)) }
             </div>
         </div>
@@ -44,35 +51,25 @@ pub fn notices(page: Page<'_>) -> Html {
 fn one(page: Page<'_>, at: usize, notice: &Notice) -> Html {
     let tone = (notice.tone == Tone::Failure).then_some("is-wrong");
     let waiting = match at {
-        0 => String::new(),
         1 => "1 more message is waiting.".to_owned(),
         more => format!("{more} more messages are waiting."),
     };
     html! {
         <div class={classes!("notice", tone)}>
-            <div class="notice-text"><p>{ &notice.text }</p>{ details(notice) }<p class="soft">{ waiting }</p></div>
+            { if notice.tone == Tone::Failure { icon(Status::Broken) } else { Icon::Info.html() } }
+            <div class="notice-text">
+                <p>{ &notice.text }</p>
+                { for notice.details.iter().map(|text| html! { <p class="soft">{ text }</p> }) }
+                if at > 0 {
+                    <p class="caption">{ waiting }</p>
+                }
+            </div>
             if let Some(offer) = notice.offer {
                 <button type="button" onclick={on_offer(page, offer, at)}>{ words(offer) }</button>
             }
             <button type="button" class="quiet" onclick={sends(page.dispatch, Action::Dismiss(at))}
                 aria-label="Dismiss this message">{ "✕" }</button>
         </div>
-    }
-}
-
-/// What there is to read about it. What did not work says why at once; remarks about what did are
-/// many, and would cover what they are about.
-fn details(notice: &Notice) -> Html {
-    let sentences = &notice.details;
-    let list = |sentences: &[String]| {
-        html! { <ul>{ for sentences.iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul> }
-    };
-    match (notice.tone, sentences.len()) {
-        (_, 0) => Html::default(),
-        (Tone::Failure, _) | (Tone::Note, 1) => list(sentences),
-        (Tone::Note, _) => {
-            html! { <details><summary>{ "Show details" }</summary>{ list(sentences) }</details> }
-        }
     }
 }
 
@@ -103,10 +100,10 @@ fn on_offer(page: Page<'_>, offer: Offer, at: usize) -> Callback<MouseEvent> {
     }
 }
 
-/// Over a plan that came with a link: whose plan is this, and what now?
+/// The banner of a plan that was opened from a link.
 fn shared_banner(page: Page<'_>) -> Html {
     let own = page.model.own_plan();
-    // Who has only ever seen the example has no plan.
+    // The example does not count as a plan of the user.
     let has_own = own.is_some_and(|own| **own != example::plan());
     let (text, back) = match own {
         Some(_) if has_own => ("Your own plan is unchanged", "Back to my plan"),
@@ -118,10 +115,11 @@ fn shared_banner(page: Page<'_>) -> Html {
     };
     html! {
         <section class="notice shared" aria-label="Shared plan">
+            { Icon::Link.html() }
             <p class="notice-text">
                 { format!("Shared plan. {text}. Edits change only the link until you save a copy.") }
             </p>
-            <button type="button" class="primary" onclick={sends(page.dispatch, Action::KeepCopy)}>
+            <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>
                 { "Save a copy" }
             </button>
             if has_own {

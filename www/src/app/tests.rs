@@ -42,7 +42,8 @@ fn start(view: &str) -> Start {
 #[test]
 fn every_view_has_what_it_is_about() {
     let views = [
-        ("plan", "id=\"vm-0-vms---memoryMib\""),
+        ("plan", "id=\"host-0-hosts---memoryMib\""),
+        ("plan/vms", "id=\"vm-0-vms---memoryMib\""),
         ("hosts", "data-host=\"12\""),
         ("migration", "id=\"vm-times\""),
         ("maintenance", "id=\"night\""),

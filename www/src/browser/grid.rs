@@ -17,8 +17,15 @@ use web_sys::{
 const CELLS: &str = ":scope > .cell input, :scope > .unfold";
 /// Everything in a row that a browser would stop at.
 const STOPS: &str = ":scope > .row > .cell :is(input, button), :scope > .row > .unfold";
-/// Where it is remembered what stood in a cell when it was entered.
+/// The text of a cell when it was entered.
 const BEFORE: &str = "data-before";
+/// The exact value of a cell that shows a rounded one, and that value when the cell was entered.
+const EXACT: &str = "data-exact";
+const EXACT_BEFORE: &str = "data-exact-before";
+
+fn exact_value(input: &HtmlInputElement) -> String {
+    input.get_attribute(EXACT).unwrap_or_else(|| input.value())
+}
 
 /// Sees to it that one cell is a stop of the Tab key, and no other.
 pub fn keep_one_stop(rows: &Element) {
@@ -50,6 +57,7 @@ pub fn enter(event: &FocusEvent) {
     }
     if let Some(input) = cell.input() {
         let _ = input.set_attribute(BEFORE, &input.value());
+        let _ = input.set_attribute(EXACT_BEFORE, &exact_value(input));
     }
 }
 
@@ -154,14 +162,17 @@ fn fill_down(event: &KeyboardEvent, cell: &Cell) {
     let above = above.and_then(|above| above.dyn_into::<HtmlInputElement>().ok());
     if let Some((input, above)) = cell.input().zip(above) {
         event.prevent_default();
-        write(input, &above.value());
+        write(input, &exact_value(&above));
     }
 }
 
 fn take_back(event: &KeyboardEvent, cell: &Cell) {
     if let Some(input) = cell.input().filter(|_| cell.has_changed()) {
         event.prevent_default();
-        write(input, &input.get_attribute(BEFORE).unwrap_or_default());
+        write(
+            input,
+            &input.get_attribute(EXACT_BEFORE).unwrap_or_default(),
+        );
     }
 }
 

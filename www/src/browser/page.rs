@@ -83,11 +83,13 @@ pub fn pick_files() {
     input.iter().for_each(HtmlElement::click);
 }
 
-/// Moves the focus to the first input that searches something; whether there is one.
+/// Moves the focus to the search of the host or VM table, or else to the first search. Returns
+/// whether there is one.
 pub fn focus_search() -> bool {
     let search = document().and_then(|document| {
-        let found = document.query_selector("main input[type=search]");
-        found.ok().flatten()?.dyn_into::<HtmlElement>().ok()
+        let find = |selector| document.query_selector(selector).ok().flatten();
+        let found = find(".groups input[type=search]").or_else(|| find("main input[type=search]"));
+        found?.dyn_into::<HtmlElement>().ok()
     });
     search.is_some_and(|search| search.focus().is_ok())
 }

@@ -15,6 +15,8 @@ use crate::versions::{self, Keep, PLAN, Reason, Shelf, Unkept, WRITER, name_in};
 
 /// What a person has said about the columns of lists.
 const COLUMNS: &str = "headroom.columns.v1";
+/// The import remarks of recent plans, in the format of [`crate::state::remarks`].
+const REMARKS: &str = "headroom.import-remarks.v1";
 /// Whether the browser was asked not to drop what is stored.
 const ASKED: &str = "headroom.asked-to-persist.v1";
 
@@ -160,6 +162,7 @@ pub fn all() -> Vec<String> {
 /// Deletes all plans; whether none is left.
 pub fn discard_all() -> bool {
     write(COLUMNS, None);
+    write(REMARKS, None);
     for what in [InTab::Compared, InTab::Clusters] {
         of_tab().map(|storage| storage.remove_item(what.key()));
     }
@@ -234,6 +237,16 @@ fn in_words(time: u64) -> String {
     }
     let date = Date::new(&JsValue::from_f64(time as f64));
     date.to_locale_string("default", &JsValue::UNDEFINED).into()
+}
+
+/// The stored import remarks.
+pub fn remarks() -> String {
+    read(REMARKS).unwrap_or_default()
+}
+
+/// Stores the import remarks. If that fails, they last until the tab is closed.
+pub fn keep_remarks(text: &str) {
+    write(REMARKS, Some(text).filter(|text| *text != "[]"));
 }
 
 /// Deletes a version.

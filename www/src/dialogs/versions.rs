@@ -13,7 +13,7 @@ use crate::kit::dialog::close;
 use crate::state::Action;
 use crate::versions::MAX_REPLACED;
 
-/// What else is stored than the plan of this tab: read once the page is drawn.
+/// The stored plans other than the open one. They are read after the first render.
 #[hook]
 pub fn use_listed() -> UseStateHandle<Vec<Listed>> {
     let versions = use_state(Vec::new);
@@ -28,15 +28,15 @@ pub fn use_listed() -> UseStateHandle<Vec<Listed>> {
 #[component]
 pub fn Versions(props: &AboutPlan) -> Html {
     let versions = use_listed();
-    let said = use_state(|| "");
-    let is_all_doomed = use_state(|| false);
+    let status = use_state(|| "");
+    let is_confirming_all = use_state(|| false);
     let keep = {
-        let (plan, versions, said) = (props.plan.clone(), versions.setter(), said.setter());
+        let (plan, versions, status) = (props.plan.clone(), versions.setter(), status.setter());
         Callback::from(move |_: MouseEvent| {
-            let (versions, said) = (versions.clone(), said.clone());
+            let (versions, status) = (versions.clone(), status.clone());
             worker::ask(ToDocument::Compact, Some(&plan), move |document| {
                 let is_kept = document.is_some_and(|text| storage::shelve(&text).is_ok());
-                said.set(if is_kept {
+                status.set(if is_kept {
                     "Version saved."
                 } else {
                     "The browser could not save the version."
@@ -46,11 +46,11 @@ pub fn Versions(props: &AboutPlan) -> Html {
         })
     };
     let save_all = {
-        let said = said.setter();
+        let status = status.setter();
         Callback::from(move |_: MouseEvent| {
             let file = plans::encode(plans::Kind::Stored, storage::all());
             let is_saved = files::save("all-plans.headroom.json", "application/json", &file);
-            said.set(if is_saved {
+            status.set(if is_saved {
                 "Saved. Open the file in any browser to restore the plans."
             } else {
                 "The browser could not save the file."
@@ -58,24 +58,27 @@ pub fn Versions(props: &AboutPlan) -> Html {
         })
     };
     let delete_all = {
-        let (is_doomed, dispatch, said) =
-            (is_all_doomed.clone(), props.dispatch.clone(), said.setter());
+        let (is_confirming, dispatch, status) = (
+            is_confirming_all.clone(),
+            props.dispatch.clone(),
+            status.setter(),
+        );
         Callback::from(move |_: MouseEvent| {
-            if !*is_doomed {
-                return is_doomed.set(true);
+            if !*is_confirming {
+                return is_confirming.set(true);
             }
             if storage::discard_all() {
                 close();
                 dispatch.emit(Action::Forget);
             } else {
-                said.set("Some plans could not be deleted.");
+                status.set("Some plans could not be deleted.");
             }
         })
     };
     let on_deleted = {
-        let (versions, said) = (versions.setter(), said.setter());
+        let (versions, status) = (versions.setter(), status.setter());
         Callback::from(move |is_deleted| {
-            said.set(if is_deleted {
+            status.set(if is_deleted {
                 "Deleted."
             } else {
                 "The version could not be deleted."
@@ -94,7 +97,7 @@ pub fn Versions(props: &AboutPlan) -> Html {
         versions.iter().partition(|version| version.name == present);
     html! {
         <Dialog title="Plans in this browser" class="versions" on_close={props.on_close.clone()}>
-            <p>
+            <p class="soft">
                 { format!("A replaced plan is kept here as a version, up to the latest \
                         {MAX_REPLACED}. Versions that you saved, unreadable ones and those from \
                         other tabs stay until you delete them.") }
@@ -103,7 +106,7 @@ pub fn Versions(props: &AboutPlan) -> Html {
                 <tbody>
                     <tr>
                         <th scope="row">{ if present.is_empty() { "Untitled plan" } else { present } }</th>
-                        <td>{ "open now" }</td>
+                        <td><span class="pill info">{ "Open now" }</span></td>
                         <td><button type="button" onclick={keep}>{ "Save this version" }</button></td>
                     </tr>
                 </tbody>
@@ -117,10 +120,10 @@ pub fn Versions(props: &AboutPlan) -> Html {
             </table>
             <form method="dialog" class="dialog-buttons">
                 <button type="button" onclick={save_all}>{ "Save all plans as one file" }</button>
-                <button type="button" onclick={delete_all}>
-                    { if *is_all_doomed { "Delete all permanently, including the open plan" } else { "Delete all plans…" } }
+                <button type="button" class={is_confirming_all.then_some("error")} onclick={delete_all}>
+                    { if *is_confirming_all { "Delete all permanently, including the open plan" } else { "Delete all plans…" } }
                 </button>
-                <button>{ "Close" }</button><output>{ *said }</output>
+                <button class="end">{ "Close" }</button><output>{ *status }</output>
             </form>
         </Dialog>
     }
@@ -138,7 +141,7 @@ fn by_name<'a>(versions: &[&'a Listed]) -> Vec<Vec<&'a Listed>> {
     plans
 }
 
-/// What a plan was earlier, on request.
+/// The earlier versions of a plan, folded.
 fn earlier(versions: &[&Listed], row: impl Fn(&&Listed) -> Html) -> Html {
     if versions.is_empty() {
         return Html::default();
@@ -163,7 +166,7 @@ fn earlier(versions: &[&Listed], row: impl Fn(&&Listed) -> Html) -> Html {
 struct VersionRowProps {
     version: Listed,
     dispatch: Callback<Action>,
-    /// Somebody has deleted it, and whether that worked.
+    /// Called after a deletion, with whether it succeeded.
     on_deleted: Callback<bool>,
 }
 
@@ -177,12 +180,12 @@ fn VersionRow(props: &VersionRowProps) -> Html {
         name,
         text,
     } = &props.version;
-    let is_doomed = use_state(|| false);
+    let is_confirming = use_state(|| false);
     let what = match time.as_str() {
         "" => (*reason).to_owned(),
         time => format!("{time}: {reason}"),
     };
-    let label = |deed: &str| format!("{deed}: {name}, {what}");
+    let label = |verb: &str| format!("{verb}: {name}, {what}");
     let open = {
         let dispatch = props.dispatch.clone();
         let (text, about) = (text.clone(), format!("“{name}”"));
@@ -198,20 +201,21 @@ fn VersionRow(props: &VersionRowProps) -> Html {
         })
     };
     let delete = key.clone().map(|key| {
-        let words = if *is_doomed {
+        let words = if *is_confirming {
             "Delete permanently"
         } else {
             "Delete"
         };
-        let (is_doomed, on_deleted) = (is_doomed.clone(), props.on_deleted.clone());
+        let class = is_confirming.then_some("error");
+        let (is_confirming, on_deleted) = (is_confirming.clone(), props.on_deleted.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
-            if *is_doomed {
+            if *is_confirming {
                 on_deleted.emit(storage::discard(&key));
             } else {
-                is_doomed.set(true);
+                is_confirming.set(true);
             }
         });
-        html! { <button type="button" {onclick} aria-label={label(words)}>{ words }</button> }
+        html! { <button type="button" {class} {onclick} aria-label={label(words)}>{ words }</button> }
     });
     html! {
         <tr>

@@ -3,11 +3,13 @@
 //! The text is parsed on each keystroke and stays as typed. It is reformatted when the input loses
 //! focus or the plan changes in another way.
 
+use headroom::base::words::capitalised;
+use headroom::settings::Origin;
 use headroom::settings::value::Word;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::kit::sends;
+use crate::kit::{Icon, sends};
 use crate::state::{Action, Edit, Field, Message, Shown};
 
 /// One input.
@@ -15,11 +17,14 @@ use crate::state::{Action, Edit, Field, Message, Shown};
 pub struct FieldInputProps {
     /// Which one.
     pub field: Field,
-    /// Whether the label is for screen readers only, because a heading above says the same.
+    /// Whether the label is for screen readers only, because a column header replaces it.
     pub hide_label: bool,
-    /// The value in force.
+    /// The effective value.
     pub shown: Shown,
-    /// The text that stands in it although it is no value.
+    /// The options to omit unless they are selected.
+    #[prop_or_default]
+    pub unavailable: Vec<Word>,
+    /// The typed text, while it is invalid.
     pub typed: Option<String>,
     /// What is wrong with it.
     pub message: Option<Message>,
@@ -45,10 +50,10 @@ pub fn FieldInput(props: &FieldInputProps) -> Html {
             <span class="field-line">
                 if words.choices.is_empty() {
                     <TextInput ..props.clone() />
+                    { origin(props) }
                 } else {
                     <ListInput ..props.clone() />
                 }
-                { origin(props) }
             </span>
             if let Some(message) = &props.message {
                 <p class="field-message" id={props.message_id()}>{ &message.text }</p>
@@ -98,51 +103,90 @@ fn TextInput(props: &FieldInputProps) -> Html {
         }
     });
     html! {
-        <input type="text" id={props.field.id()} {value} title={props.source()}
+        <input type="text" id={props.field.id()} {value} title={props.source()} data-exact={props.shown.exact.clone()}
             placeholder={props.field.words().placeholder} autocomplete="off" spellcheck="false"
             aria-invalid={props.is_wrong()} aria-describedby={props.described_by()}
             {oninput} {onblur} {onkeydown} />
     }
 }
 
-/// A choice.
+/// A choice. The default is an option of its own, so that choosing the same value confirms it.
 #[component]
 fn ListInput(props: &FieldInputProps) -> Html {
     let place = use_node_ref();
-    use_chosen(&place, &props.shown.text);
-    let option = |Word { key, label, .. }: &Word| {
-        html! { <option value={*key} selected={*key == props.shown.text}>{ *label }</option> }
+    let chosen = if props.shown.is_default() {
+        ""
+    } else {
+        &props.shown.text
     };
+    use_chosen(&place, chosen);
+    let option = |Word { key, label, .. }: &Word| {
+        html! { <option key={*key} value={*key} selected={*key == chosen}>{ *label }</option> }
+    };
+    let choices = props.field.words().choices.iter();
+    let offered = choices.filter(|word| word.key == chosen || !props.unavailable.contains(word));
     html! {
         <select ref={place} id={props.field.id()} title={props.source()} aria-invalid={props.is_wrong()}
             aria-describedby={props.described_by()} onchange={on_choice(props.field, &props.dispatch)}>
-            { for props.field.words().choices.iter().map(option) }
+            if let Some(label) = default_option(props) {
+                <option value="" selected={chosen.is_empty()}>{ label }</option>
+            }
+            <>{ for offered.map(option) }</>
         </select>
     }
 }
 
-/// Where the value comes from: a mark on a default, a reset on a pinned value.
-fn origin(props: &FieldInputProps) -> Html {
-    if props.shown.origin.is_none() {
-        return Html::default();
+/// The label of the option that leaves a choice unset. A required choice has none.
+fn default_option(props: &FieldInputProps) -> Option<String> {
+    let (words, shown) = (props.field.words(), &props.shown);
+    let word = words.choices.iter().find(|word| word.key == shown.text);
+    Some(match (shown.origin, word) {
+        (None, _) if words.placeholder.is_empty() => return None,
+        (None, _) if words.placeholder.contains("default") => capitalised(words.placeholder),
+        (None, _) => format!("{} (default)", capitalised(words.placeholder)),
+        (Some(Origin::Pinned), _) => "Use the default".to_owned(),
+        (Some(origin), Some(word)) if word.key != "not-told" => {
+            format!("{} ({})", word.label, mark(origin))
+        }
+        (Some(_), _) => "Not specified".to_owned(),
+    })
+}
+
+/// The word that marks a default. One without a verified source is an assumption.
+fn mark(origin: Origin) -> &'static str {
+    match origin {
+        Origin::Default {
+            verified: false, ..
+        } => "assumed",
+        _ => "default",
     }
+}
+
+/// A mark on a default, or a reset button on an entered value.
+fn origin(props: &FieldInputProps) -> Html {
+    let Some(origin) = props.shown.origin else {
+        return Html::default();
+    };
     if props.shown.is_pinned() || props.typed.is_some() {
         let reset = Action::Edit(Edit::Text(props.field, String::new()));
         let label = format!("Reset to the default: {}", props.field.words().label);
         html! {
             <button type="button" class="reset" title={label.clone()} aria-label={label}
-                onclick={sends(&props.dispatch, reset)}>{ "↺" }</button>
+                onclick={sends(&props.dispatch, reset)}>{ Icon::Undo.html() }</button>
         }
+    } else if props.shown.text == "not specified" {
+        Html::default()
     } else {
-        html! { <span class="default-mark" title={props.source()}>{ "default" }</span> }
+        html! { <span class="default-mark" title={props.source()}>{ mark(origin) }</span> }
     }
 }
 
 impl FieldInputProps {
-    /// Where a default comes from.
+    /// The source of a default, or the exact amount of a rounded value.
     fn source(&self) -> Option<String> {
         let origin = self.shown.origin.filter(|_| self.shown.is_default());
-        origin.map(|origin| origin.to_string())
+        let exact = || Some(format!("Exactly {}", self.shown.exact.as_ref()?));
+        origin.map(|origin| origin.to_string()).or_else(exact)
     }
 
     /// What the input is described by: the message first, then the help.
@@ -176,8 +220,7 @@ pub fn on_choice(field: Field, dispatch: &Callback<Action>) -> Callback<Event> {
     })
 }
 
-/// Keeps a selection list at this option even after the user has chosen another one: the
-/// attribute `selected` only says where it begins.
+/// Selects an option on every render. The `selected` attribute only sets the initial one.
 #[hook]
 pub fn use_chosen(list: &NodeRef, key: &str) {
     let (list, key) = (list.clone(), key.to_owned());

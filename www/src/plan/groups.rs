@@ -1,19 +1,21 @@
 //! The virtualized table of hosts or VMs, with search, sorting and bulk editing.
 
+use headroom::base::words::{counted, vms};
 use headroom::model::Plan;
-use headroom::units::count;
+use headroom::units::{Memory, count};
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::inputs::Inputs;
-use super::row::{BriefRow, GroupRow, more};
+use super::layout::details;
+use super::row::{BriefRow, GroupRow, summary_headers};
 use crate::browser::grid;
 use crate::browser::page::{focus_soon, follow_arrows};
 use crate::kit::window::use_window;
-use crate::kit::{sends, stop};
+use crate::kit::{Card, Icon, sends, stop};
 use crate::state::{Action, Edit, Field, Groups, Path};
 
-/// So few rows that nobody needs to search.
+/// Tables with more rows have a search.
 const FEW: usize = 12;
 
 /// Hosts or VMs.
@@ -58,10 +60,11 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
             window.show(*row);
         });
     }
-    let (title, one, all) = match groups {
-        Groups::Hosts => ("Hosts", "Add a host", inputs.plan.host_count()),
-        Groups::Vms => ("VMs", "Add a VM", inputs.plan.vm_count()),
+    let (id, find, one) = match groups {
+        Groups::Hosts => ("find-hosts", "Find a host", "Add a host"),
+        Groups::Vms => ("find-vms", "Find a VM, host or rule", "Add a VM"),
     };
+    let (title, subtitle) = totals(groups, &inputs.plan);
     let add = {
         let (dispatch, wanted, window) = (inputs.dispatch.clone(), wanted.setter(), window.clone());
         Callback::from(move |_: MouseEvent| {
@@ -89,23 +92,21 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
         }
     };
     let is_searched = found.len() < number;
-    let id = format!("find-{}", title.to_lowercase());
-    html! {
-        <section class="groups" aria-label={title}>
-            <div class="heading">
-                <h2>{ title }{ " " }<span class="soft">{ count(all) }</span></h2>
-                if number > FEW {
-                    <span class="search">
-                        <label for={id.clone()}>{ "Find" }</label>
-                        <input type="search" {id} value={(*wanted).clone()} oninput={search} />
-                        <output>
-                            if is_searched {
-                                { format!("{} of {}", count(found.len() as u64), count(number as u64)) }
-                            }
-                        </output>
-                    </span>
+    let actions = html! {
+        if number > FEW || !wanted.is_empty() {
+            <output class="caption">
+                if is_searched {
+                    { format!("{} of {}", count(found.len() as u64), count(number as u64)) }
                 }
-            </div>
+            </output>
+            <span class="search-box no-print">
+                { Icon::Search.html() }
+                <input type="search" {id} aria-label={find} placeholder={find} value={(*wanted).clone()} oninput={search} />
+            </span>
+        }
+    };
+    html! {
+        <Card {title} {subtitle} {actions} class="groups">
             if !found.is_empty() {
                 { heads(groups, &inputs.dispatch) }
             }
@@ -114,17 +115,49 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
                 onfocusin={|event: FocusEvent| grid::enter(&event)}>
                 { window.draw(row) }
             </div>
-            <p class="row-buttons">
-                <button type="button" class="add" onclick={add}>{ one }</button>
+            <div class="table-foot no-print">
+                <button type="button" onclick={add}>{ Icon::Add.html() }{ one }</button>
                 if found.len() > 1 {
                     <Together {groups} rows={found} dispatch={inputs.dispatch.clone()} />
                 }
-            </p>
-        </section>
+                <small class="end desktop-only">{ "Paste rows from a spreadsheet into any cell." }</small>
+            </div>
+        </Card>
     }
 }
 
-/// The titles of the columns, which sort the rows.
+/// The title of a table, and the sums of its memory and CPU columns.
+fn totals(groups: Groups, plan: &Plan) -> (String, String) {
+    let (mut memory, mut cpus) = (Memory::ZERO, 0_u64);
+    let mut add = |number: u32, each: Memory, cpus_each: u32| {
+        memory = memory.plus(each.times(number.into()));
+        cpus = cpus.saturating_add(u64::from(number) * u64::from(cpus_each));
+    };
+    let (title, one, many) = match groups {
+        Groups::Hosts => {
+            plan.hosts
+                .iter()
+                .for_each(|host| add(host.count, host.memory, host.cores));
+            (counted(plan.host_count(), "host", "hosts"), "core", "cores")
+        }
+        Groups::Vms => {
+            plan.vms
+                .iter()
+                .for_each(|vm| add(vm.count, vm.memory.assigned(), vm.vcpus));
+            (vms(plan.vm_count()), "vCPU", "vCPUs")
+        }
+    };
+    let gib = count(memory.gib().round() as u64);
+    (
+        title,
+        format!(
+            "{gib} GiB of memory and {} in total",
+            counted(cpus, one, many)
+        ),
+    )
+}
+
+/// The column headers. Those of the editable columns sort the rows.
 fn heads(groups: Groups, dispatch: &Callback<Action>) -> Html {
     let last = match groups {
         Groups::Hosts => "Cores",
@@ -143,6 +176,7 @@ fn heads(groups: Groups, dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="row-heads" data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
             { for heads.map(head) }
+            { for summary_headers(groups).map(|title| html! { <span class="row-fact">{ title }</span> }) }
         </div>
     }
 }
@@ -180,7 +214,7 @@ pub struct TogetherProps {
 #[component]
 fn Together(props: &TogetherProps) -> Html {
     let groups = props.groups;
-    let others = more(groups)
+    let others = details(groups)
         .iter()
         .flat_map(|(_, paths)| paths.iter().copied());
     let paths: Vec<Path> = groups.columns().into_iter().skip(2).chain(others).collect();
@@ -210,8 +244,7 @@ fn Together(props: &TogetherProps) -> Html {
         })
     };
     let words = groups.field(0, path).words();
-    // Each list marks what is chosen: without a mark a browser chooses the option that was drawn first, which is the
-    // last.
+    // Without `selected`, a browser selects the option that was rendered first, which is the last one.
     let what = |of: &Path| {
         html! { <option selected={*of == path}>{ groups.field(0, of).words().label }</option> }
     };

@@ -6,6 +6,7 @@ use headroom::model::Plan;
 use yew::prelude::*;
 
 use super::field::FieldInput;
+use super::layout::unavailable;
 use crate::page::Page;
 use crate::state::{Action, Field, Messages};
 
@@ -14,11 +15,11 @@ use crate::state::{Action, Field, Messages};
 pub struct Inputs {
     /// The plan.
     pub plan: Rc<Plan>,
-    /// What stands beside its inputs.
+    /// The validation messages of its inputs.
     pub messages: Rc<Messages>,
     /// Counts changes of the plan that are not typed.
     pub epoch: u32,
-    /// The input that was led to last.
+    /// The input that a link last led to.
     pub aim: Option<(Field, u32)>,
     /// Edits of the plan.
     pub dispatch: Callback<Action>,
@@ -46,11 +47,20 @@ impl Inputs {
         }
     }
 
-    /// An input; `hide_label`: a heading above says the same.
+    /// Whether a field has a value or a problem, or a link has led to it.
+    pub fn needs_showing(&self, field: Field) -> bool {
+        self.aim.is_some_and(|(aimed, _)| aimed == field)
+            || self.messages.beside(field).is_some()
+            || field.has_value(&self.plan)
+    }
+
+    /// An input. With `hide_label`, only screen readers get its label.
     pub fn input(&self, field: Field, hide_label: bool) -> Html {
         html! {
             <FieldInput
+                key={field.id()}
                 {field}
+                unavailable={unavailable(field, &self.plan)}
                 {hide_label}
                 shown={field.show(&self.plan)}
                 typed={self.messages.typed(field).map(str::to_owned)}

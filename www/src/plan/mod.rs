@@ -1,43 +1,60 @@
-//! The plan form. Every setting has an input here or in a dialog.
+//! The Inventory section and the affinity rules, where a plan is edited.
+//!
+//! | Module | Role |
+//! |---|---|
+//! | `layout` | Which card contains a setting, and which fields apply to a plan |
+//! | `field`, `field_list` | One input, and a list of inputs with the rare ones folded |
+//! | `groups`, `row` | The host and VM tables |
+//! | `settings`, `notes`, `affinity` | The other tabs |
+//! | `search`, `targets` | The ways to a field from a search, a problem or a check |
 
-mod field;
+mod affinity;
+pub mod field;
+mod field_list;
 mod groups;
 pub mod inputs;
+mod layout;
 pub mod menu;
+mod notes;
 pub mod platform;
 mod row;
+mod search;
 mod settings;
 mod targets;
 
 use yew::prelude::*;
 
+use crate::kit::Card;
 use crate::page::Page;
 use crate::state::{Field, Groups};
+pub use affinity::affinity;
 pub use field::use_chosen;
 use groups::GroupTable;
 use inputs::Inputs;
+pub use notes::notes;
+use platform::PlatformChoice;
+use search::search;
+pub use settings::{network, policy, storage};
 pub use targets::{Target, route_of, settles};
 
 /// The Hosts tab.
 pub fn hosts(page: Page<'_>) -> Html {
     let inputs = Inputs::of(page);
     html! {
-        <div class="card">
-            { inputs.input(Field::Name, false) }
-            <platform::PlatformChoice platform={page.model.plan().platform} dispatch={page.dispatch.clone()} />
+        <>
+            { search(page) }
+            <Card title="Cluster" class="cluster-card">
+                <div class="cols2">
+                    { inputs.input(Field::Name, false) }
+                    <PlatformChoice platform={inputs.plan.platform} dispatch={page.dispatch.clone()} />
+                </div>
+            </Card>
             <GroupTable groups={Groups::Hosts} {inputs} />
-        </div>
+        </>
     }
 }
 
 /// The VMs tab.
 pub fn vms(page: Page<'_>) -> Html {
-    html! { <div class="card"><GroupTable groups={Groups::Vms} inputs={Inputs::of(page)} /></div> }
+    html! { <>{ search(page) }<GroupTable groups={Groups::Vms} inputs={Inputs::of(page)} /></> }
 }
-
-/// The Policy tab.
-pub fn policy(page: Page<'_>) -> Html {
-    html! { <div class="card">{ settings::settings(page, &Inputs::of(page)) }</div> }
-}
-
-pub use {policy as affinity, policy as network, policy as notes, policy as storage};

@@ -34,7 +34,7 @@ pub fn PlatformChoice(props: &PlatformChoiceProps) -> Html {
     };
     html! {
         <div class="field platform">
-            <label for="platform" class="hidden">{ "Platform" }</label>
+            <label for="platform">{ "Platform" }</label>
             <select id="platform" ref={place} onchange={on_choice(Field::Platform, &props.dispatch)}>
                 { for families.iter().map(|(name, members)| html! {
                     <optgroup label={*name}>{ for members.iter().map(option) }</optgroup>

@@ -1,91 +1,70 @@
 //! The table row of a host, VM or group, with its expandable details.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
-use std::sync::LazyLock;
 
-use headroom::model::Plan;
-use headroom::settings::host::HOST;
-use headroom::settings::vm::VM;
+use headroom::base::words::counted;
+use headroom::model::{HostGroup, Plan, Power, Priority, VmGroup};
+use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
+use super::field_list::FieldList;
 use super::inputs::Inputs;
+use super::layout::{Headed, details};
 use crate::ask::inventory::ReadRows;
 use crate::browser::page::focus_soon;
 use crate::browser::worker::ask_aside;
+use crate::kit::Icon;
 use crate::state::open::Arrived;
-use crate::state::{
-    self, Action, Edit, Field, Groups, IS_DYNAMIC, Notice, Path, cells, has_titles, is_dynamic,
-};
+use crate::state::{Action, Edit, Field, Groups, Notice, Path, cells, has_titles};
 
-const DYNAMIC: [Path; 3] = [
-    "vms[].dynamicMemory.minimumMib",
-    "vms[].dynamicMemory.maximumMib",
-    "vms[].dynamicMemory.assignedMib",
-];
-
-const AVAILABILITY: [Path; 4] = [
-    "vms[].highlyAvailable",
-    "vms[].power",
-    "vms[].priority",
-    "vms[].workload.bootSeconds",
-];
-
-const PLACEMENT: [Path; 9] = [
-    "vms[].currentHosts",
-    "vms[].rules",
-    "vms[].antiAffinity",
-    "vms[].antiAffinityBy",
-    "vms[].affinity",
-    "vms[].affinityBy",
-    "vms[].possibleOwners",
-    "vms[].preferredOwners",
-    "vms[].hostBound",
-];
-
-/// The first ones of all others.
-const MIGRATION: [Path; 4] = [
-    "vms[].workload.profile",
-    "vms[].memoryInUseMib",
-    "vms[].workload.dirtyRateMegabytesPerSecond",
-    "vms[].workload.workingSetMib",
-];
-
-/// What comes first of a host beside its columns.
-const OF_HOSTS: [Path; 3] = ["hosts[].state", "hosts[].reserveMib", "hosts[].clockMhz"];
-
-/// Parts of a row beside its columns: a heading, and the inputs below it.
-type Parts = Vec<(&'static str, Vec<Path>)>;
-
-/// The inputs beside the columns, with the heading of each part.
-pub fn more(groups: Groups) -> &'static Parts {
-    static HOSTS: LazyLock<Parts> = LazyLock::new(|| parts(Groups::Hosts));
-    static VMS: LazyLock<Parts> = LazyLock::new(|| parts(Groups::Vms));
+/// The headers of the read-only columns that summarize a row's details.
+pub fn summary_headers(groups: Groups) -> [&'static str; 3] {
     match groups {
-        Groups::Hosts => &HOSTS,
-        Groups::Vms => &VMS,
+        Groups::Hosts => ["Host reserve", "Location", "State"],
+        Groups::Vms => ["Runs on", "After a failure", "Rules"],
     }
 }
 
-fn parts(groups: Groups) -> Parts {
-    let columns = groups.columns();
-    let rest = |all: Vec<Path>, named: &[Path]| {
-        let is_other = |path: &Path| !named.contains(path) && !columns.contains(path);
-        all.into_iter().filter(is_other).collect()
+fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
+    let texts = match groups {
+        Groups::Hosts => plan.hosts.get(at).map(|host| host_summary(plan, at, host)),
+        Groups::Vms => plan.vms.get(at).map(vm_summary),
     };
-    match groups {
-        Groups::Hosts => vec![("", rest(state::inputs(HOST, &OF_HOSTS), &[]))],
-        Groups::Vms => {
-            let named = [&DYNAMIC[..], &AVAILABILITY, &PLACEMENT].concat();
-            vec![
-                ("Availability", AVAILABILITY.to_vec()),
-                ("Placement", PLACEMENT.to_vec()),
-                (
-                    "Migration and reservations",
-                    rest(state::inputs(VM, &MIGRATION), &named),
-                ),
-            ]
-        }
-    }
+    let cell = |text: String| {
+        html! { <span class="row-fact">{ if text.is_empty() { "–".to_owned() } else { text } }</span> }
+    };
+    html! { <>{ for texts.into_iter().flatten().map(cell) }</> }
+}
+
+fn joined<'a>(names: impl Iterator<Item = &'a String>) -> String {
+    names.map(String::as_str).collect::<Vec<_>>().join(", ")
+}
+
+fn host_summary(plan: &Plan, at: usize, host: &HostGroup) -> [String; 3] {
+    [
+        Field::Host(at, "hosts[].reserveMib").show(plan).text,
+        joined(host.site.iter().chain(&host.fault_domain)),
+        host.state.word().label.to_owned(),
+    ]
+}
+
+fn vm_summary(vm: &VmGroup) -> [String; 3] {
+    let hosts = vm.current_hosts.iter().filter(|host| !host.is_empty());
+    let hosts: BTreeSet<&String> = hosts.collect();
+    let runs_on = match hosts.len() {
+        0 | 1 => joined(hosts.into_iter()),
+        number => counted(number as u64, "host", "hosts"),
+    };
+    let restart = match vm.priority {
+        _ if vm.power == Power::Stopped => "Stopped",
+        _ if !vm.restarts() => "Does not restart",
+        Priority::High => "Restarts first",
+        Priority::Low => "Restarts last",
+        _ => "Restarts",
+    };
+    let rules = vm.rules.iter().chain(&vm.anti_affinity).chain(&vm.affinity);
+    [runs_on, restart.to_owned(), joined(rules)]
 }
 
 /// A row of a table.
@@ -130,11 +109,16 @@ pub fn GroupRow(props: &GroupRowProps) -> Html {
     let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
     let (kind, name) = name_of(groups, at, &inputs.plan);
     let is_open = use_open(&name, inputs.epoch);
-    let more = more(groups);
-    let mut behind: Vec<Field> = Vec::new();
-    let dynamic = DYNAMIC.iter().filter(|_| groups == Groups::Vms);
-    let paths = more.iter().flat_map(|(_, paths)| paths);
-    behind.extend(dynamic.chain(paths).map(|path| groups.field(at, path)));
+    let fields = |paths: &[Path]| paths.iter().map(|path| groups.field(at, path)).collect();
+    let parts = details(groups).iter();
+    let parts: Headed<Field> = parts
+        .map(|(title, paths)| (*title, fields(paths)))
+        .collect();
+    let behind: Vec<Field> = parts
+        .iter()
+        .flat_map(|(_, fields)| fields)
+        .copied()
+        .collect();
     let aimed = inputs.aim.filter(|(field, _)| behind.contains(field));
     {
         let is_open = is_open.setter();
@@ -161,27 +145,24 @@ pub fn GroupRow(props: &GroupRowProps) -> Html {
     html! {
         <div class="row" role="group" aria-label={format!("{kind} {name}")}>
             { for groups.columns().into_iter().enumerate().map(column) }
+            { summary(groups, at, &inputs.plan) }
             <button type="button" class={classes!("unfold", class)} aria-expanded={is_open.to_string()}
                 aria-label={format!("More about {name}{state}")} onclick={toggle}>
-                { if *is_open { "▾" } else { "▸" } }
-                if class.is_some() && !*is_open {
+                if class.is_some() {
                     { "!" }
                 }
+                { Icon::Dropdown.html() }
             </button>
             if *is_open {
                 <div class="row-more">
-                    if groups == Groups::Vms {
-                        { memory(inputs, at) }
-                    }
-                    { for more.iter().map(|(title, paths)| part(props, title, paths)) }
-                    { buttons(props, &name) }
+                    <FieldList groups={parts} inputs={inputs.clone()} actions={buttons(props, &name)} />
                 </div>
             }
         </div>
     }
 }
 
-/// What a row is, and what it is called.
+/// The kind and the name of a row.
 fn name_of(groups: Groups, at: usize, plan: &Plan) -> (&'static str, String) {
     let (kind, name, nameless) = match groups {
         Groups::Hosts => (
@@ -195,7 +176,7 @@ fn name_of(groups: Groups, at: usize, plan: &Plan) -> (&'static str, String) {
     (kind, name.map_or(nameless, String::as_str).to_owned())
 }
 
-/// A row that one scrolls past: what its columns show, without inputs.
+/// A row as plain text, which is faster to render while the table scrolls.
 #[component]
 pub fn BriefRow(props: &GroupRowProps) -> Html {
     let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
@@ -208,6 +189,7 @@ pub fn BriefRow(props: &GroupRowProps) -> Html {
     html! {
         <div class="row is-brief" role="group" aria-label={format!("{kind} {name}")}>
             { for groups.columns().into_iter().map(column) }
+            { summary(groups, at, &inputs.plan) }
         </div>
     }
 }
@@ -225,34 +207,6 @@ fn use_open(name: &str, epoch: u32) -> UseStateHandle<bool> {
         is_open.set(false);
     }
     is_open
-}
-
-/// Whether the memory of a VM is dynamic, and its limits if it is.
-fn memory(inputs: &Inputs, at: usize) -> Html {
-    let is_dynamic = inputs.plan.vms.get(at).is_some_and(is_dynamic);
-    let limits = DYNAMIC.iter().filter(|_| is_dynamic);
-    html! {
-        <>
-            { inputs.input(Field::Vm(at, IS_DYNAMIC), false) }
-            { for limits.map(|path| inputs.input(Field::Vm(at, path), false)) }
-        </>
-    }
-}
-
-fn part(props: &GroupRowProps, title: &'static str, paths: &[Path]) -> Html {
-    let input = |path: &Path| {
-        props
-            .inputs
-            .input(props.groups.field(props.at, path), false)
-    };
-    html! {
-        <fieldset>
-            if !title.is_empty() {
-                <legend>{ title }</legend>
-            }
-            { for paths.iter().map(input) }
-        </fieldset>
-    }
 }
 
 /// The buttons that copy and remove a row.
@@ -273,19 +227,18 @@ fn buttons(props: &GroupRowProps, name: &str) -> Html {
         })
     };
     html! {
-        <p class="row-buttons">
+        <span class="inline end">
             <button type="button" onclick={edits(duplicate, at + 1)} aria-label={format!("Duplicate {name}")}>
                 { "Duplicate" }
             </button>
             <button type="button" onclick={edits(remove, at.min(last))} aria-label={format!("Remove {name}")}>
                 { "Remove" }
             </button>
-        </p>
+        </span>
     }
 }
 
-/// A range that was copied from a spreadsheet goes into the rows from here on; with titles it is read as
-/// an inventory is, and stands below.
+/// Pastes spreadsheet cells from this row on. A range with headers is imported, and inserted below.
 fn on_paste(props: &GroupRowProps, column: usize) -> Callback<Event> {
     let (groups, at, dispatch) = (props.groups, props.at, props.inputs.dispatch.clone());
     let plan = props.inputs.plan.clone();

@@ -1,239 +1,161 @@
-//! The policy, the network, the storage and the operations.
+//! The Storage, Network and Policy tabs.
 
-use headroom::base::words::{counted, list};
-use headroom::model::{FailureUnit, ImportNote, NoteResult, Plan};
-use headroom::settings::choices::Choice;
-use headroom::settings::fields::Field as Row;
-use headroom::settings::pool::POOL;
-use headroom::settings::service::SERVICE;
-use headroom::settings::{COSTS, NETWORK, OPERATIONS, POLICY, STORAGE};
+use headroom::model::{CheckKind, Plan, Pool, Service};
+use headroom::settings::HasSettings;
 use yew::prelude::*;
 
+use super::field_list::FieldList;
 use super::inputs::Inputs;
-use crate::kit::sends;
-use crate::page::{Opened, Page};
-use crate::state::{self, Action, Edit, Field, Path};
+use super::layout::{self, PANELS, Panel, Tier, tier};
+use super::search;
+use crate::kit::names::without_domain;
+use crate::kit::{Card, Icon, check_state, sends};
+use crate::page::{Opened, Page, to_input};
+use crate::state::{Action, Edit, Field, Path};
 
-/// What matters most of a section comes first in it.
-const FIRST: [Path; 5] = [
-    "policy.tolerate",
-    "policy.failureUnit",
-    "policy.failureOrder",
-    "policy.afterFailure",
-    "policy.shed",
-];
+/// The Storage tab.
+pub fn storage(page: Page<'_>) -> Html {
+    let inputs = Inputs::of(page);
+    let names = inputs.plan.pools.iter().map(|pool| pool.name.as_str());
+    let pools = items::<Pool>(&inputs, names, Field::Pool, Edit::RemovePool);
+    let first = Field::Pool(inputs.plan.pools.len(), "pools[].name");
+    html! {
+        <>
+            { search(page) }
+            { check_result(page, CheckKind::Storage) }
+            { panels(page, &inputs, layout::STORAGE) }
+            <Card title="Additional pools" class="item-card"
+                subtitle="For datastores or volumes with another type or protection."
+                actions={add_button(&inputs, "Add a pool", Edit::AddPool, first)}>
+                { pools }
+            </Card>
+        </>
+    }
+}
 
-/// The form stays responsive with up to this many rules.
-const MAX_RULES_SHOWN: usize = 200;
+/// The Network tab.
+pub fn network(page: Page<'_>) -> Html {
+    html! { <>{ search(page) }{ panels(page, &Inputs::of(page), layout::NETWORK) }</> }
+}
 
-/// Everything that a plan says beside its hosts and VMs.
-pub fn settings(page: Page<'_>, inputs: &Inputs) -> Html {
-    let shown = |path: Path| Field::Setting(path).show(&inputs.plan).text;
-    let tolerated = shown("policy.tolerate");
-    let unit = match inputs.plan.policy.failure_unit {
-        Some(FailureUnit::FaultDomain) => "fault domain",
-        Some(FailureUnit::Site) => "site",
-        _ => "host",
+/// The Policy tab.
+pub fn policy(page: Page<'_>) -> Html {
+    let inputs = Inputs::of(page);
+    let names = inputs.plan.services.iter().map(|one| one.name.as_str());
+    let services = items::<Service>(&inputs, names, Field::Service, Edit::RemoveService);
+    let first = Field::Service(inputs.plan.services.len(), "services[].name");
+    html! {
+        <>
+            { search(page) }
+            { panels(page, &inputs, layout::POLICY) }
+            <Card title="Services" class="item-card"
+                subtitle="Applications on the VMs, such as a guest cluster or a web farm."
+                actions={add_button(&inputs, "Add a service", Edit::AddService, first)}>
+                { services }
+            </Card>
+        </>
+    }
+}
+
+/// The current result of the check that the fields of a tab decide.
+pub fn check_result(page: Page<'_>, kind: CheckKind) -> Html {
+    let answers = page.model.answers();
+    let mut checks = answers.iter().flat_map(|all| &all.verdict.summary.checks);
+    let Some(check) = checks.find(|check| check.kind == kind) else {
+        return Html::default();
     };
-    let plural = if tolerated == "1" { "" } else { "s" };
-    let policy = format!("any {tolerated} {unit}{plural} may fail");
-    let (links, speed) = (
-        shown("network.links"),
-        shown("network.linkGigabitsPerSecond"),
-    );
-    let patched = format!("patched {} × per year", shown("operations.patchesPerYear"));
-    let what_people_use = match inputs.plan.services.as_slice() {
-        [] => "applications that run on the VMs".to_owned(),
-        services => list(services.iter().map(|service| &service.name), 3),
+    html! {
+        <p class="card check-result">
+            <b>{ format!("{} check", check.label()) }</b>
+            { check_state(check.state) }
+            <span>{ without_domain(page.model.answered_plan(), &check.reason()) }</span>
+        </p>
+    }
+}
+
+/// The cards of a tab, except those without a field that applies.
+fn panels(page: Page<'_>, inputs: &Inputs, route: &str) -> Html {
+    let card = |panel: &'static Panel| {
+        let fields = panel.fields();
+        let dialog = match panel.prefix {
+            Some("network.") => Some("More migration settings…"),
+            Some("operations.") => Some("More restart settings…"),
+            _ => None,
+        };
+        let advanced = html! {
+            if let Some(text) = dialog {
+                <button type="button" onclick={sends(page.open, Opened::Settings)}>{ text }</button>
+            }
+        };
+        html! { <PanelCard key={panel.title} title={panel.title} subtitle={panel.subtitle} {fields} {advanced} inputs={inputs.clone()} /> }
     };
-    let more = |words: &'static str| {
+    let cards = PANELS.iter().filter(|panel| panel.route == route);
+    html! { <>{ for cards.map(card) }</> }
+}
+
+#[derive(Properties, PartialEq)]
+struct PanelCardProps {
+    title: &'static str,
+    subtitle: &'static str,
+    fields: Vec<Field>,
+    advanced: Html,
+    inputs: Inputs,
+}
+
+/// A card that has appeared stays, so that clearing its last field does not remove it.
+#[component]
+fn PanelCard(props: &PanelCardProps) -> Html {
+    let inputs = &props.inputs;
+    let has_appeared = use_mut_ref(|| false);
+    let is_relevant =
+        |field: &Field| tier(*field, &inputs.plan) != Tier::Hidden || inputs.needs_showing(*field);
+    *has_appeared.borrow_mut() |= props.fields.iter().any(is_relevant);
+    if !*has_appeared.borrow() {
+        return Html::default();
+    }
+    html! {
+        <Card title={props.title} subtitle={props.subtitle} class="settings-card">
+            <FieldList groups={vec![("", props.fields.clone())]} inputs={inputs.clone()} advanced={props.advanced.clone()} />
+        </Card>
+    }
+}
+
+/// The pools or services of a plan, each with its fields and a button that removes it.
+fn items<'a, Of: HasSettings>(
+    inputs: &Inputs,
+    names: impl Iterator<Item = &'a str>,
+    field: fn(usize, Path) -> Field,
+    remove: fn(usize) -> Edit,
+) -> Html {
+    let item = |(at, name): (usize, &str)| {
+        let fields = common_first(&inputs.plan, Of::fields().map(|row| field(at, row.path)));
+        let actions = html! {
+            <button type="button" class="end" aria-label={format!("Remove {name}")}
+                onclick={sends(&inputs.dispatch, Action::Edit(remove(at)))}>{ "Remove" }</button>
+        };
         html! {
-            <button type="button" class="add" onclick={sends(page.open, Opened::Settings)}>{ words }</button>
+            <div class="item" role="group" aria-label={name.to_owned()}>
+                <FieldList groups={vec![("", fields)]} inputs={inputs.clone()} {actions} />
+            </div>
         }
     };
-    html! {
-        <>
-            { section(inputs, "Policy", &policy, POLICY, true, Html::default()) }
-            { rules(inputs) }
-            { section(inputs, "Migration network", &format!("{links} × {speed}"), NETWORK, true,
-                more("More migration settings…")) }
-            { section(inputs, "Shared storage", &shown("storage.writeMegabytesPerSecond"), STORAGE, false,
-                pools(inputs)) }
-            { section(inputs, "Operations", &patched, OPERATIONS, false, more("More restart settings…")) }
-            { section(inputs, "Services", &what_people_use, &[], false, services(inputs)) }
-            { section(inputs, "Costs", "licenses, electricity, downtime", COSTS, false, Html::default()) }
-            if !inputs.plan.import_notes.is_empty() {
-                { import_notes(inputs) }
-            }
-        </>
-    }
+    html! { <>{ for names.enumerate().map(item) }</> }
 }
 
-/// The pools beside the first one.
-fn pools(inputs: &Inputs) -> Html {
-    let names = inputs.plan.pools.iter().map(|pool| &pool.name);
-    let pool = |(at, name): (usize, &String)| {
-        let title = format!("Pool {}", at + 2);
-        let fields = state::inputs(POOL, &[]).into_iter();
-        let fields = fields.map(|path| Field::Pool(at, path));
-        part(inputs, title, name, fields, Edit::RemovePool(at))
-    };
-    html! {
-        <>
-            { for names.enumerate().map(pool) }
-            { add(inputs, "Add a pool", Edit::AddPool) }
-        </>
-    }
+fn common_first(plan: &Plan, fields: impl Iterator<Item = Field>) -> Vec<Field> {
+    let (mut common, rest): (Vec<Field>, Vec<Field>) =
+        fields.partition(|field| tier(*field, plan) == Tier::Common);
+    common.extend(rest);
+    common
 }
 
-/// What people use.
-fn services(inputs: &Inputs) -> Html {
-    let names = inputs.plan.services.iter().map(|service| &service.name);
-    let service = |(at, name): (usize, &String)| {
-        let title = format!("Service {}", at + 1);
-        let fields = state::inputs(SERVICE, &[]).into_iter();
-        let fields = fields.map(|path| Field::Service(at, path));
-        part(inputs, title, name, fields, Edit::RemoveService(at))
-    };
-    html! {
-        <>
-            { for names.enumerate().map(service) }
-            { add(inputs, "Add a service", Edit::AddService) }
-        </>
-    }
-}
-
-/// The named affinity and anti-affinity rules.
-fn rules(inputs: &Inputs) -> Html {
-    let rules = &inputs.plan.rules;
-    let summary = match rules.len() {
-        0 => "affinity and anti-affinity".to_owned(),
-        _ => list(rules.iter().map(|rule| &rule.name), 3),
-    };
-    let rule = |at: usize| {
-        let (title, fields) = (format!("Rule {}", at + 1), state::rule_inputs(at));
-        part(inputs, title, &rules[at].name, fields, Edit::RemoveRule(at))
-    };
-    let content = html! {
-        <>
-            <p class="soft">{ "To apply a rule, enter its name in each VM's “Placement rules”." }</p>
-            { for (0..rules.len().min(MAX_RULES_SHOWN)).map(rule) }
-            if rules.len() < MAX_RULES_SHOWN {
-                { add(inputs, "Add a rule", Edit::AddRule) }
-            } else {
-                <p class="soft">{ format!("This form shows up to {MAX_RULES_SHOWN} rules. Edit the plan file for more.") }</p>
-            }
-        </>
-    };
-    let problems = inputs
-        .messages
-        .count(&|field| matches!(field, Field::Rule(..)));
-    folded("Placement rules", &summary, false, problems, content)
-}
-
-/// What the import found out about the checks. Removing a note removes its effect on the verdict.
-fn import_notes(inputs: &Inputs) -> Html {
-    let notes = &inputs.plan.import_notes;
-    let is_open = |note: &ImportNote| note.result != NoteResult::Read;
-    let note = |(at, note): (usize, &ImportNote)| {
-        let title = format!("{}: {}", note.check.word().label, note.result.word().phrase);
-        let remove = sends(&inputs.dispatch, Action::Edit(Edit::RemoveNote(at)));
-        html! {
-            <fieldset>
-                <legend>{ title }</legend>
-                if let Some(text) = &note.text {
-                    <p>{ text.clone() }</p>
-                }
-                if is_open(note) {
-                    <button type="button" onclick={remove}>{ "Remove as resolved" }</button>
-                }
-            </fieldset>
-        }
-    };
-    let open = notes.iter().filter(|note| is_open(note)).count();
-    let summary = counted(open as u64, "unresolved note", "unresolved notes");
-    let content = html! { <>{ for notes.iter().enumerate().map(note) }</> };
-    folded("Import notes", &summary, false, (0, 0), content)
-}
-
-/// One of several that are alike, with a button that removes it.
-fn part(
-    inputs: &Inputs,
-    title: String,
-    name: &str,
-    fields: impl Iterator<Item = Field>,
-    remove: Edit,
-) -> Html {
-    html! {
-        <fieldset>
-            <legend>{ title }</legend>
-            { for fields.map(|field| inputs.input(field, false)) }
-            <button type="button" onclick={sends(&inputs.dispatch, Action::Edit(remove))}
-                aria-label={format!("Remove {name}")}>{ "Remove" }</button>
-        </fieldset>
-    }
-}
-
-fn add(inputs: &Inputs, words: &'static str, edit: Edit) -> Html {
-    html! {
-        <button type="button" class="add" onclick={sends(&inputs.dispatch, Action::Edit(edit))}>{ words }</button>
-    }
-}
-
-/// A part of the form that can be folded away: its summary says what is inside, and how many inputs
-/// have a problem.
-fn section(
-    inputs: &Inputs,
-    title: &'static str,
-    summary: &str,
-    rows: &[Row<Plan>],
-    is_open: bool,
-    more: Html,
-) -> Html {
-    let mut paths = state::inputs(rows, &FIRST);
-    let is_storage = paths.contains(&"storage.kind");
-    // A name is for telling it from others.
-    paths.retain(|path| *path != "storage.name" || !inputs.plan.pools.is_empty());
-    let is_inside = |field: Field| match field {
-        Field::Setting(path) => paths.contains(&path),
-        Field::Service(..) => rows.is_empty(),
-        Field::Pool(..) => is_storage,
-        _ => false,
-    };
-    let content = html! {
-        <>
-            { for paths.iter().map(|path| inputs.input(Field::Setting(path), false)) }
-            { more }
-        </>
-    };
-    folded(
-        title,
-        summary,
-        is_open,
-        inputs.messages.count(&is_inside),
-        content,
-    )
-}
-
-fn folded(
-    title: &'static str,
-    summary: &str,
-    is_open: bool,
-    (errors, warnings): (usize, usize),
-    content: Html,
-) -> Html {
-    html! {
-        <details class="form-section" open={is_open}>
-            <summary>
-                <h2>{ title }</h2>
-                <span class="soft">{ summary.to_owned() }</span>
-                if errors > 0 {
-                    <span class="badge is-wrong">{ format!("{errors} to fix") }</span>
-                } else if warnings > 0 {
-                    <span class="badge is-doubtful">{ format!("{warnings} to check") }</span>
-                }
-            </summary>
-            <div class="settings">{ content }</div>
-        </details>
-    }
+/// A button that adds an item and moves the focus to its `first` field.
+pub fn add_button(inputs: &Inputs, text: &'static str, edit: Edit, first: Field) -> Html {
+    let dispatch = inputs.dispatch.clone();
+    let focus = to_input(dispatch.clone(), first);
+    let onclick = Callback::from(move |event| {
+        dispatch.emit(Action::Edit(edit.clone()));
+        focus.emit(event);
+    });
+    html! { <button type="button" {onclick}>{ Icon::Add.html() }{ text }</button> }
 }

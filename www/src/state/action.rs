@@ -7,6 +7,7 @@ use headroom::report::fleet::FleetCluster;
 use js_sys::Array;
 
 use super::open::{Arrived, Read};
+use super::remarks::Remarks;
 use super::{Edit, Field, Notice, Offer, ProposalAction};
 use crate::ask::fleet::Member;
 use crate::kit::table::Applied;
@@ -48,6 +49,8 @@ pub enum Action {
     Forget,
     /// A message.
     Notify(Notice),
+    /// The stored import remarks of the open plan were found.
+    RestoreRemarks(Remarks),
     /// A message was read.
     Dismiss(usize),
     /// A worker has answered a plan.
@@ -94,6 +97,8 @@ impl Arrived {
             Err(refusal) => Action::Notify(Notice::refused(&refusal)),
             Ok(plan) => {
                 let what = match self.kind.as_str() {
+                    // A plan file is not an import, so its stored remarks still apply.
+                    "" if self.remarks.is_empty() => return Action::open(plan, what),
                     "" => what.to_owned(),
                     kind => format!("{what} as {kind}"),
                 };

@@ -8,6 +8,7 @@ use headroom::model::{
 use headroom::units::{Memory, Percent};
 
 use super::rows::Rows;
+use super::rules::RuleId;
 use super::{Field, Groups, Path};
 
 /// One change of a plan.
@@ -39,6 +40,8 @@ pub enum Edit {
     AddRule,
     /// Removes a placement rule, from its VMs too.
     RemoveRule(usize),
+    /// Adds VMs to a rule (true) or removes them from it (false).
+    Assign(RuleId, Vec<usize>, bool),
     /// Removes an import note that the user has resolved.
     RemoveNote(usize),
     /// Hosts that may fail at once; `None`: the default.
@@ -112,6 +115,7 @@ impl Edit {
             Edit::RemoveService(at) => remove(&mut plan.services, *at),
             Edit::AddRule => add_rule(plan),
             Edit::RemoveRule(at) => remove_rule(plan, *at),
+            Edit::Assign(rule, vms, is_member) => rule.assign(plan, vms, *is_member),
             Edit::RemoveNote(at) => remove(&mut plan.import_notes, *at),
             Edit::SetTolerate(failures) => plan.policy.tolerate = *failures,
             Edit::SetProbe(probe) => plan.probe = *probe,

@@ -8,6 +8,7 @@ use headroom::model::Plan;
 
 use super::Field;
 use super::parts::carry;
+use super::remarks::Remarks;
 
 /// Rows of hosts and VMs that all kept plans may have together: large plans keep fewer steps.
 const ROWS: usize = 200_000;
@@ -27,6 +28,8 @@ pub struct History {
     typing: Option<Field>,
     /// What other tabs have changed, oldest first.
     foreign: Vec<Foreign>,
+    /// The import remarks from each of these steps on, oldest first.
+    remarks: Vec<(usize, Option<Remarks>)>,
 }
 
 /// A change that another tab has made.
@@ -55,6 +58,7 @@ impl History {
             future: Vec::new(),
             typing: None,
             foreign: Vec::new(),
+            remarks: Vec::new(),
         }
     }
 
@@ -83,8 +87,23 @@ impl History {
         self.typing == Some(field)
     }
 
+    /// The import remarks of the present plan.
+    pub fn remarks(&self) -> Option<&Remarks> {
+        let mut changes = self.remarks.iter().rev();
+        changes.find(|(step, _)| *step <= self.steps())?.1.as_ref()
+    }
+
+    /// Sets the import remarks from the present step on.
+    pub fn set_remarks(&mut self, remarks: Option<Remarks>) {
+        let now = self.steps();
+        let at = self.remarks.partition_point(|(step, _)| *step <= now);
+        self.remarks.insert(at, (now, remarks));
+    }
+
     /// Adds a step. Keystrokes in the same field are one step.
     pub fn push(&mut self, plan: Rc<Plan>, typing: Option<Field>) {
+        let now = self.steps();
+        self.remarks.retain(|(step, _)| *step <= now);
         self.future.clear();
         let before = std::mem::replace(&mut self.present, plan);
         if typing.is_none() || typing != self.typing {

@@ -154,17 +154,4 @@ impl Messages {
         }
         worst
     }
-
-    /// How many inputs of those that `is_one_of` selects have a problem: errors, warnings.
-    pub fn count(&self, is_one_of: &dyn Fn(Field) -> bool) -> (usize, usize) {
-        let (mut errors, mut warnings) = (0, 0);
-        for beside in self.beside.iter().filter(|beside| is_one_of(beside.field)) {
-            if beside.message.is_error {
-                errors += 1
-            } else {
-                warnings += 1
-            }
-        }
-        (errors, warnings)
-    }
 }

@@ -16,7 +16,9 @@ mod notice;
 pub mod open;
 pub mod parts;
 mod proposal;
+pub mod remarks;
 mod rows;
+pub mod rules;
 mod start;
 
 pub use action::{Action, Look};

@@ -11,6 +11,7 @@ use js_sys::Array;
 
 use super::history::History;
 use super::messages::{Doubt, Messages, Typed};
+use super::remarks::Remarks;
 use super::rows::follow_row;
 use super::{Clusters, Edit, Field, Look, Notice, Offer, Proposal, Tone, example};
 use crate::report::{Answered, Report, Simulated};
@@ -184,6 +185,11 @@ impl Model {
     /// Everything that is wrong with the plan that was answered last.
     pub fn problems(&self) -> &[crate::report::ProblemText] {
         &self.answered.1.problems
+    }
+
+    /// The warnings and assumptions of the import that the plan came from.
+    pub fn remarks(&self) -> Option<&Remarks> {
+        self.history.remarks()
     }
 
     /// Texts that were typed and are no values, in the order in which they were.
@@ -381,6 +387,7 @@ impl Model {
 
     fn open(&mut self, plan: Rc<Plan>) {
         self.history.push(plan, None);
+        self.history.set_remarks(None);
         self.touched = true;
         self.opened += u32::from(!self.is_shared());
         if routes::find(&self.look.view).is_some_and(|route| !route.needs_cluster) {
@@ -407,6 +414,7 @@ impl Model {
     fn keep_copy(&mut self) {
         if let Some((mut own, _)) = self.aside.take() {
             own.push(self.plan().clone(), None);
+            own.set_remarks(self.remarks().cloned());
             self.history = own;
             self.touched = true;
             self.stands_in = false;
@@ -453,7 +461,13 @@ impl Model {
 
     /// One message is shown at a time, the newest. What is only good to know gives way to it, the others
     /// wait below it.
-    pub(super) fn notify(&mut self, notice: Notice) {
+    pub(super) fn notify(&mut self, mut notice: Notice) {
+        if let Some(new) = notice.remarks.take() {
+            let mut all = self.remarks().map_or_else(Vec::new, |all| all.to_vec());
+            all.retain(|remark| !new.contains(remark));
+            all.extend(new);
+            self.history.set_remarks(Some(Rc::new(all)));
+        }
         let notices = Rc::make_mut(&mut self.notices);
         notices.retain(|known| !known.is_passing() && *known != notice);
         notices.push(notice);

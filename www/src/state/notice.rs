@@ -1,4 +1,4 @@
-//! One-time notifications, such as an opened file or a read error.
+//! Notifications that confirm an action or report its failure. They never contain findings.
 
 use super::open::Refusal;
 
@@ -9,10 +9,12 @@ pub struct Notice {
     pub tone: Tone,
     /// One sentence.
     pub text: String,
-    /// More sentences, below a disclosure when there are many.
+    /// The explanation and the fix.
     pub details: Vec<String>,
     /// What the user may do about it.
     pub offer: Option<Offer>,
+    /// The remarks of an import. They move to the Import notes tab and are not shown here.
+    pub remarks: Option<Vec<String>>,
 }
 
 /// The kind of a message.
@@ -45,6 +47,7 @@ impl Notice {
             text: text.into(),
             details: Vec::new(),
             offer: None,
+            remarks: None,
         }
     }
 
@@ -100,23 +103,16 @@ impl Notice {
         }
     }
 
-    /// Whether it is gone after a while: nobody misses anything.
+    /// Whether it only confirms an action, and so disappears by itself.
     pub fn is_passing(&self) -> bool {
         self.tone == Tone::Note && self.details.is_empty()
     }
 
-    /// A text was opened in place of the plan: one step that can be undone.
+    /// Confirms an import, which can be undone.
     pub fn opened(what: &str, remarks: Vec<String>) -> Notice {
-        let count = remarks.len();
-        let text = match count {
-            0 => format!("Opened {what}."),
-            1 => format!("Opened {what}, with 1 note."),
-            _ => format!("Opened {what}, with {count} notes."),
-        };
         Notice {
-            details: remarks,
-            offer: Some(Offer::Undo),
-            ..Notice::note(text)
+            remarks: Some(remarks),
+            ..Notice::note(format!("Opened {what}.")).offering(Offer::Undo)
         }
     }
 

@@ -127,8 +127,6 @@ impl Route {
 /// The key of the presentation.
 pub const PRESENT: &str = "present";
 
-const INVENTORY: &str = "What does this cluster have?";
-
 /// Every view, in the order of the navigation.
 pub static ROUTES: [Route; 31] =
     {
@@ -266,18 +264,31 @@ pub static ROUTES: [Route; 31] =
             "Hard rules also apply after a failure.",
         ),
         Route::new("plan", Inventory, "Hosts", plan::hosts)
-            .heading(INVENTORY, "Every edit updates the status.")
+            .heading(
+                "Which hosts does the cluster have?",
+                "A row with a count stands for that many identical hosts.",
+            )
             .letter('p'),
-        Route::new("plan/vms", Inventory, "VMs", plan::vms)
-            .heading(INVENTORY, "Every edit updates the status."),
-        Route::new("plan/storage", Inventory, "Storage", plan::storage)
-            .heading(INVENTORY, "Every edit updates the status."),
-        Route::new("plan/network", Inventory, "Network", plan::network)
-            .heading(INVENTORY, "Every edit updates the status."),
-        Route::new("plan/policy", Inventory, "Policy", plan::policy)
-            .heading(INVENTORY, "Every edit updates the status."),
-        Route::new("plan/notes", Inventory, "Import notes", plan::notes)
-            .heading(INVENTORY, "Every edit updates the status."),
+        Route::new("plan/vms", Inventory, "VMs", plan::vms).heading(
+            "Which VMs does it run?",
+            "A row with a count stands for that many identical VMs.",
+        ),
+        Route::new("plan/storage", Inventory, "Storage", plan::storage).heading(
+            "Where are the VM disks?",
+            "The storage type decides which failures the disks survive.",
+        ),
+        Route::new("plan/network", Inventory, "Network", plan::network).heading(
+            "How are the hosts connected?",
+            "The network sets the time that migrations and patching take.",
+        ),
+        Route::new("plan/policy", Inventory, "Policy", plan::policy).heading(
+            "What must the cluster survive?",
+            "The failover target, its limits and how the cluster is operated.",
+        ),
+        Route::new("plan/notes", Inventory, "Import notes", plan::notes).heading(
+            "What did the import find?",
+            "What could not be read, and what was assumed.",
+        ),
         Route::new("clusters", Fleet, "All clusters", clusters::clusters)
             .letter('k')
             .standalone(),

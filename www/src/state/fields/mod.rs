@@ -10,7 +10,7 @@ use headroom::base::sorting::sort_by_key;
 use headroom::model::{
     HostGroup, PlacementRule, Plan, PlatformId, Pool, Service, VmGroup, VmMemory,
 };
-use headroom::settings::value::{Kind, NO_YES, Word};
+use headroom::settings::value::{Kind, NO_YES, Value, Word};
 use headroom::settings::{
     COSTS, HasSettings, NETWORK, OPERATIONS, Origin, POLICY, STORAGE, fields,
 };
@@ -30,11 +30,9 @@ pub const IS_DYNAMIC: Path = "vms[].dynamicMemory";
 /// The settings of a plan that have inputs on the page.
 const SETTINGS: [&[fields::Field<Plan>]; 5] = [POLICY, NETWORK, STORAGE, OPERATIONS, COSTS];
 
-/// The inputs that the page has for these settings: first those named here, then the others in
-/// the order of a document. So a new setting is on the page as soon as it has a row.
+/// The paths of these settings, with those in `first` in front and the others in plan file order.
 pub fn inputs<Of>(rows: &[fields::Field<Of>], first: &[Path]) -> Vec<Path> {
-    let rows = rows.iter().filter(|row| row.is_on_page);
-    let mut paths: Vec<Path> = rows.map(|row| row.path).collect();
+    let mut paths: Vec<Path> = rows.iter().map(|row| row.path).collect();
     paths.retain(|path| *path != VM_STARTUP);
     let place = |path: &Path| first.iter().position(|known| known == path);
     sort_by_key(&mut paths, |path| place(path).unwrap_or(first.len()));
@@ -65,9 +63,11 @@ pub enum Field {
 /// What an input shows.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Shown {
-    /// The value in force; for a choice the key of the chosen option.
+    /// The effective value, or the key of the chosen option.
     pub text: String,
-    /// Why it is in force; `None`: the field has no default.
+    /// The exact value, if `text` is rounded.
+    pub exact: Option<String>,
+    /// The origin of the value, if the field has a default.
     pub origin: Option<Origin>,
 }
 
@@ -82,13 +82,29 @@ pub struct Words {
     pub placeholder: &'static str,
     /// The options of a choice; empty: a text.
     pub choices: &'static [Word],
+    /// Whether the core lists it for the main form, and not only for the settings dialog.
+    pub is_on_page: bool,
+}
+
+/// An imported size such as 2096603 MiB, in whole GiB. Sizes that people enter, and small ones that
+/// rounding would change by more than 1%, stay exact.
+fn rounded(kind: Kind, value: Value<'_>) -> Option<String> {
+    const GIB: u64 = 1 << 30;
+    let bytes = match (kind, value) {
+        (Kind::Memory, Value::Number(kib)) => kib.checked_mul(1024)?,
+        (Kind::Disk, Value::Number(bytes)) if bytes % 100_000_000 != 0 => bytes,
+        _ => return None,
+    };
+    let gib = bytes.checked_add(GIB / 2)? / GIB;
+    let is_close = gib >= 10 || bytes.abs_diff(gib * GIB) <= bytes / 100;
+    (bytes % (GIB / 4) != 0 && is_close).then(|| format!("{gib} GiB"))
 }
 
 impl Shown {
     fn entered(text: impl Into<String>) -> Shown {
         Shown {
             text: text.into(),
-            origin: None,
+            ..Shown::default()
         }
     }
 
@@ -98,12 +114,15 @@ impl Shown {
         };
         let setting = field.in_force(of, plan);
         let is_text = field.kind.words().is_empty();
+        let text = if setting.is_default() && is_text {
+            field.default_text(setting.value)
+        } else {
+            field.text(setting.value)
+        };
+        let rounded = rounded(field.kind, setting.value);
         Shown {
-            text: if setting.is_default() && is_text {
-                field.default_text(setting.value)
-            } else {
-                field.text(setting.value)
-            },
+            exact: rounded.is_some().then(|| text.clone()),
+            text: rounded.unwrap_or(text),
             origin: field.has_default().then_some(setting.origin),
         }
     }
@@ -122,6 +141,12 @@ impl Shown {
 /// The row with this path.
 fn row<Of: HasSettings>(path: Path) -> Option<&'static fields::Field<Of>> {
     Of::fields().find(|field| field.path == path)
+}
+
+/// Whether a value differs from that of a plan file which omits the field.
+fn has_value<Of: HasSettings>(path: Path, of: Option<&Of>) -> bool {
+    let found = row::<Of>(path).zip(of);
+    found.is_some_and(|(field, of)| field.entered(of) != field.entered(&Of::plain()))
 }
 
 /// The path of a row: paths from messages are texts of their own.
@@ -195,18 +220,42 @@ fn write_rule(plan: &mut Plan, at: usize, path: Path, text: &str) -> Result<(), 
 fn words<Of: HasSettings>(path: Path) -> Words {
     row::<Of>(path).map_or(Words::default(), |field| Words {
         label: field.label,
-        // What the dialog of settings explains is explained there.
-        help: if field.part.is_empty() {
-            field.help
-        } else {
-            ""
-        },
+        help: field.help,
+        is_on_page: field.is_on_page,
         placeholder: field.empty,
         choices: field.kind.words(),
     })
 }
 
 impl Field {
+    /// The path in a plan file.
+    pub fn path(self) -> Path {
+        match self {
+            Field::Name => "name",
+            Field::Platform => "platform",
+            Field::Host(_, path)
+            | Field::Vm(_, path)
+            | Field::Pool(_, path)
+            | Field::Service(_, path)
+            | Field::Rule(_, path)
+            | Field::Setting(path) => path,
+        }
+    }
+
+    /// Whether the plan specifies a value for it.
+    pub fn has_value(self, plan: &Plan) -> bool {
+        match self {
+            Field::Name | Field::Platform => true,
+            Field::Host(at, path) => has_value(path, plan.hosts.get(at)),
+            Field::Vm(at, IS_DYNAMIC) => plan.vms.get(at).is_some_and(is_dynamic),
+            Field::Vm(at, path) => has_value(path, plan.vms.get(at)),
+            Field::Pool(at, path) => has_value(path, plan.pools.get(at)),
+            Field::Service(at, path) => has_value(path, plan.services.get(at)),
+            Field::Rule(at, path) => has_value(path, plan.rules.get(at)),
+            Field::Setting(path) => has_value(path, Some(plan)),
+        }
+    }
+
     /// What the input shows; nothing for a group that does not exist.
     pub fn show(self, plan: &Plan) -> Shown {
         let vm = |at: usize| plan.vms.get(at);
@@ -291,7 +340,10 @@ impl Field {
                 choices: NO_YES,
                 ..Words::default()
             },
-            Field::Platform => Words::default(),
+            Field::Platform => Words {
+                label: "Platform",
+                ..Words::default()
+            },
             Field::Host(_, path) => words::<HostGroup>(path),
             Field::Vm(_, path) => words::<VmGroup>(path),
             Field::Pool(_, path) => words::<Pool>(path),
@@ -305,13 +357,14 @@ impl Field {
     pub fn at(place: &InputPlace) -> Option<Field> {
         Some(match place {
             InputPlace::Host(at, path) => Field::Host(*at, known::<HostGroup>(path)?),
+            InputPlace::Vm(at, path) if path == VM_STARTUP => Field::Vm(*at, VM_MEMORY),
             InputPlace::Vm(at, path) => Field::Vm(*at, known::<VmGroup>(path)?),
             InputPlace::Pool(at, path) => Field::Pool(*at, known::<Pool>(path)?),
             InputPlace::Service(at, path) => Field::Service(*at, known::<Service>(path)?),
             InputPlace::Setting(path) if path == "platform" => Field::Platform,
             InputPlace::Setting(path) => {
                 let mut rows = SETTINGS.into_iter().flatten();
-                let row = rows.find(|row| row.path == path && row.is_on_page)?;
+                let row = rows.find(|row| row.path == path)?;
                 Field::Setting(row.path)
             }
         })
@@ -336,6 +389,28 @@ impl Field {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use headroom::units::Memory;
+
+    #[test]
+    fn imported_memory_is_shown_in_whole_gib() {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        for (mib, text, is_rounded) in [
+            (2_096_603, "2047 GiB", true),
+            (4_087, "4 GiB", true),
+            (2_400, "2400 MiB", false),
+            (1_536, "1.5 GiB", false),
+            (512, "512 MiB", false),
+        ] {
+            let memory = Memory::from_mib(mib);
+            plan.hosts = vec![HostGroup::new("host", memory, 8)];
+            let shown = Field::Host(0, "hosts[].memoryMib").show(&plan);
+            assert_eq!(shown.exact, is_rounded.then(|| memory.exact()));
+            assert_eq!(
+                Kind::Memory.parse(&shown.text, memory),
+                Kind::Memory.parse(text, memory)
+            );
+        }
+    }
 
     #[test]
     fn a_choice_shows_what_was_chosen_and_its_default_when_it_is_reset() {

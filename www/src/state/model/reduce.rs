@@ -58,6 +58,7 @@ impl Reducible for Model {
             Action::BackToMine => model.back_to_mine(),
             Action::Forget => model.forget(),
             Action::Notify(notice) => model.notify(notice),
+            Action::RestoreRemarks(remarks) => model.history.set_remarks(Some(remarks)),
             Action::Dismiss(at) => {
                 if at < model.notices.len() {
                     Rc::make_mut(&mut model.notices).remove(at);

@@ -1,0 +1,87 @@
+//! A list of inputs that shows the common ones, and the others on demand.
+
+use yew::prelude::*;
+
+use super::inputs::Inputs;
+use super::layout::{Headed, Tier, tier};
+use crate::kit::Icon;
+use crate::state::Field;
+
+/// The content of a list of inputs.
+#[derive(Properties, PartialEq)]
+pub struct FieldListProps {
+    pub groups: Headed<Field>,
+    pub inputs: Inputs,
+    /// Buttons beside the one that shows more settings.
+    #[prop_or_default]
+    pub actions: Html,
+    /// A button that appears with the settings that are shown on demand.
+    #[prop_or_default]
+    pub advanced: Html,
+}
+
+/// A field with a value or a problem is always shown, and so is the target of a link.
+#[component]
+pub fn FieldList(props: &FieldListProps) -> Html {
+    let inputs = &props.inputs;
+    let is_expanded = use_state(|| false);
+    // A revealed field stays, so that it does not vanish when the user clears it.
+    let revealed = use_mut_ref(Vec::<Field>::new);
+    let mut folded = 0;
+    let mut is_shown = |field: &Field| {
+        let tier = tier(*field, &inputs.plan);
+        let mut revealed = revealed.borrow_mut();
+        if tier == Tier::Common || revealed.contains(field) {
+            return true;
+        }
+        if inputs.needs_showing(*field) {
+            revealed.push(*field);
+            return true;
+        }
+        folded += usize::from(tier == Tier::OnDemand);
+        tier == Tier::OnDemand && *is_expanded
+    };
+    let mut groups = Vec::new();
+    for (title, fields) in &props.groups {
+        let shown: Vec<Field> = fields.iter().copied().filter(&mut is_shown).collect();
+        if !shown.is_empty() {
+            groups.push(group(inputs, title, &shown));
+        }
+    }
+    let toggle = {
+        let is_expanded = is_expanded.clone();
+        Callback::from(move |_: MouseEvent| is_expanded.set(!*is_expanded))
+    };
+    let label = match (*is_expanded, groups.is_empty()) {
+        (true, _) => "Fewer settings".to_owned(),
+        (false, true) => format!("Show settings ({folded})"),
+        (false, false) => format!("More settings ({folded})"),
+    };
+    html! {
+        <div class="field-list">
+            <div class="field-groups">{ for groups }</div>
+            <div class="field-actions no-print">
+                if folded > 0 {
+                    <button type="button" class="more-settings" aria-expanded={is_expanded.to_string()} onclick={toggle}>
+                        { label }{ Icon::Dropdown.html() }
+                    </button>
+                }
+                if *is_expanded || folded == 0 {
+                    { props.advanced.clone() }
+                }
+                { props.actions.clone() }
+            </div>
+        </div>
+    }
+}
+
+fn group(inputs: &Inputs, title: &'static str, fields: &[Field]) -> Html {
+    let grid = html! {
+        <div class="form-grid">{ for fields.iter().map(|field| inputs.input(*field, false)) }</div>
+    };
+    if title.is_empty() {
+        html! { <div key={title}>{ grid }</div> }
+    } else {
+        html! { <fieldset key={title}><legend>{ title }</legend>{ grid }</fieldset> }
+    }
+}

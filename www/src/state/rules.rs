@@ -1,0 +1,148 @@
+//! A plan's affinity rules with their VMs, whether they are named rules or groups set on each VM.
+
+use std::collections::BTreeMap;
+
+use headroom::model::{FailureUnit, Plan, RuleKind, VmGroup};
+use headroom::settings::PolicyInForce;
+
+/// Identifies a rule.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RuleId {
+    /// A position in [`Plan::rules`].
+    Named(usize),
+    /// The name in the affinity or anti-affinity field of VMs.
+    Group(RuleKind, String),
+}
+
+/// A rule with its effective values.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Rule {
+    pub id: RuleId,
+    pub name: String,
+    pub kind: RuleKind,
+    pub by: FailureUnit,
+    pub is_hard: bool,
+    /// The positions of its VMs in [`Plan::vms`].
+    pub members: Vec<usize>,
+}
+
+fn group_of(vm: &VmGroup, kind: RuleKind) -> Option<(&str, FailureUnit)> {
+    match kind {
+        RuleKind::Affinity => Some((vm.affinity.as_deref()?, vm.affinity_by)),
+        RuleKind::AntiAffinity => Some((vm.anti_affinity.as_deref()?, vm.anti_affinity_by)),
+    }
+}
+
+/// The named rules in their order, followed by the groups.
+pub fn all(plan: &Plan) -> Vec<Rule> {
+    let anti_affinity_is_hard = PolicyInForce::of(plan).anti_affinity_is_hard.value;
+    let is_hard = |kind| kind == RuleKind::Affinity || anti_affinity_is_hard;
+    let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (at, vm) in plan.vms.iter().enumerate() {
+        for name in &vm.rules {
+            members.entry(name).or_default().push(at);
+        }
+    }
+    let named = plan.rules.iter().enumerate().map(|(at, rule)| Rule {
+        id: RuleId::Named(at),
+        name: rule.name.clone(),
+        kind: rule.kind,
+        by: rule.by,
+        is_hard: rule.hard.unwrap_or(is_hard(rule.kind)),
+        members: members.get(rule.name.as_str()).cloned().unwrap_or_default(),
+    });
+    let mut rules: Vec<Rule> = named.collect();
+    for kind in [RuleKind::AntiAffinity, RuleKind::Affinity] {
+        let mut groups: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (at, vm) in plan.vms.iter().enumerate() {
+            if let Some((name, _)) = group_of(vm, kind) {
+                groups.entry(name).or_default().push(at);
+            }
+        }
+        rules.extend(groups.into_iter().map(|(name, members)| Rule {
+            id: RuleId::Group(kind, name.to_owned()),
+            name: name.to_owned(),
+            by: scope(plan, kind, &members),
+            is_hard: is_hard(kind),
+            kind,
+            members,
+        }));
+    }
+    rules
+}
+
+fn scope(plan: &Plan, kind: RuleKind, members: &[usize]) -> FailureUnit {
+    let first = members.first().and_then(|at| plan.vms.get(*at));
+    let group = first.and_then(|vm| group_of(vm, kind));
+    group.map_or(FailureUnit::Host, |(_, by)| by)
+}
+
+impl RuleId {
+    /// Whether a VM can be added. It can be in many named rules, but in only one group of each kind.
+    pub fn accepts(&self, plan: &Plan, vm: &VmGroup) -> bool {
+        match self {
+            RuleId::Named(at) => {
+                let rule = plan.rules.get(*at);
+                rule.is_some_and(|rule| !vm.rules.contains(&rule.name))
+            }
+            RuleId::Group(kind, _) => group_of(vm, *kind).is_none(),
+        }
+    }
+
+    /// Adds VMs to the rule, or removes them. A new member of a group takes the group's scope.
+    pub(super) fn assign(&self, plan: &mut Plan, vms: &[usize], is_member: bool) {
+        let Some(rule) = all(plan).into_iter().find(|rule| rule.id == *self) else {
+            return;
+        };
+        let name = is_member.then_some(rule.name.clone());
+        let by = if is_member {
+            rule.by
+        } else {
+            FailureUnit::Host
+        };
+        for at in vms {
+            let Some(vm) = plan.vms.get_mut(*at) else {
+                continue;
+            };
+            match self {
+                RuleId::Named(_) => {
+                    vm.rules.retain(|own| *own != rule.name);
+                    vm.rules.extend(name.clone());
+                }
+                RuleId::Group(RuleKind::Affinity, _) => {
+                    (vm.affinity, vm.affinity_by) = (name.clone(), by);
+                }
+                RuleId::Group(RuleKind::AntiAffinity, _) => {
+                    (vm.anti_affinity, vm.anti_affinity_by) = (name.clone(), by);
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::Edit;
+    use headroom::model::PlatformId;
+
+    #[test]
+    fn vms_join_and_leave_named_rules_and_groups() {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        for edit in [Edit::AddVm, Edit::AddVm, Edit::AddVm, Edit::AddRule] {
+            assert_eq!(edit.apply(&mut plan), Ok(()));
+        }
+        plan.vms[0].anti_affinity = Some("dc".to_owned());
+        plan.vms[0].anti_affinity_by = FailureUnit::Site;
+        let group = RuleId::Group(RuleKind::AntiAffinity, "dc".to_owned());
+        group.assign(&mut plan, &[2], true);
+        RuleId::Named(0).assign(&mut plan, &[0, 1, 2], true);
+        RuleId::Named(0).assign(&mut plan, &[0], false);
+        let members: Vec<Vec<usize>> = all(&plan).into_iter().map(|rule| rule.members).collect();
+        assert_eq!(members, [[1, 2], [0, 2]]);
+        assert_eq!(plan.vms[2].anti_affinity_by, FailureUnit::Site);
+        assert!(group.accepts(&plan, &plan.vms[1]) && !group.accepts(&plan, &plan.vms[2]));
+        group.assign(&mut plan, &[0, 2], false);
+        assert_eq!(all(&plan).len(), 1);
+    }
+}
