@@ -4,13 +4,14 @@
 //! |---|---|
 //! | [`opening`] | Loads the initial plan and later external input |
 //! | [`answering`] | Schedules the assessment of each plan |
-//! | [`judging`] | Assesses the clusters of an inventory |
+//! | [`judging`], [`fleet_storage`] | Assess and store the clusters of an export |
 //! | [`proposing`] | Assesses the proposal and keeps it in the URL |
 //! | [`keep`] | Saves the plan to local storage or the URL |
 //! | [`remarks`] | Saves and restores the remarks of an import |
 //! | [`navigation`], [`top`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
 mod answering;
+mod fleet_storage;
 mod judging;
 mod keep;
 mod navigation;
@@ -27,7 +28,7 @@ use yew::prelude::*;
 use crate::browser::listen::{self, Gesture};
 use crate::browser::{address, page, worker};
 use crate::dialogs;
-use crate::dialogs::import::Import;
+use crate::dialogs::import::{Import, revision};
 use crate::kit::chart::patterns;
 use crate::kit::how::About;
 use crate::page::{Opened, Page};
@@ -70,6 +71,7 @@ pub fn App(props: &AppProps) -> Html {
     answering::use_answers(&model, &dispatch);
     proposing::use_proposal(&model, &dispatch);
     judging::use_judging(&model, &dispatch);
+    fleet_storage::use_fleet_storage(&model, &dispatch);
     remarks::use_stored_remarks(&model, &dispatch);
     notices::use_passing(&model.notices, &dispatch);
     use_effect_with(model.look.clone(), address::show);
@@ -125,7 +127,8 @@ pub fn App(props: &AppProps) -> Html {
             // Elements of their own: what opens must not take the place of what is below it.
             <div>
                 if let Some((texts, what)) = &model.importing {
-                    <Import texts={texts.clone()} what={what.clone()} plan={model.plan().clone()} dispatch={dispatch.clone()} />
+                    <Import texts={texts.clone()} what={what.clone()} plan={model.plan().clone()}
+                        revision={revision(&model, texts)} dispatch={dispatch.clone()} />
                 }
             </div>
             <div>

@@ -1,96 +1,198 @@
-//! Worker requests that assess each cluster of an inventory.
+//! Worker requests for the clusters of an export.
 //!
-//! [`TakeEach`] turns the imported tables into plans. Each plan is then a separate request
-//! ([`Judge`]), so that workers run in parallel. [`Earlier`] opens an earlier export, which
-//! [`JudgeAll`] assesses for the comparison.
+//! The inventory module turns the tables into plans ([`TakeEach`], [`Earlier`]). Each plan is then a
+//! separate request ([`Judge`], [`Advise`]), so that workers run in parallel.
 
-use headroom::format::import::{ClusterOpened, Each, each_in};
+use headroom::advice::next::step::Cost;
+use headroom::base::problem::Problem;
+use headroom::format::import::{
+    ClusterOpened, Each, Gathered, Options, each_of, gather, open_each, plans_in,
+};
 use headroom::format::report::fleet::row;
+use headroom::format::{document, plans};
 use headroom::model::Plan;
 use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom::report::utilization::Utilization;
+use headroom::validate::check;
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};
 use crate::kit::Shared;
+use crate::report::fixes::Fixes;
 use crate::state::open::Refusal;
 
-/// A cluster that was opened.
+/// An imported cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Member {
-    /// What it is called; unique among the others.
+    /// The name, which is also that of its plan.
     pub name: String,
-    /// Its plan, or why there is none.
+    /// The plan, or why there is none.
     pub plan: Result<Shared<Plan>, String>,
-    /// What was assumed or left out of it.
+    /// What the import assumed or skipped in this cluster.
     pub remarks: Vec<String>,
 }
 
-/// The clusters that were opened.
-pub fn members(each: Each) -> Vec<Member> {
-    let member = |ClusterOpened { cluster, opened }: ClusterOpened| {
-        let name = cluster.words();
-        match opened {
-            Ok(opened) => Member {
-                name,
-                remarks: opened.problems.iter().map(ToString::to_string).collect(),
-                plan: Ok(Shared::new(opened.plan)),
-            },
-            Err(problem) => Member {
-                name,
-                remarks: Vec::new(),
-                plan: Err(problem.cause),
-            },
+impl Member {
+    fn new(plan: Plan, problems: &[Problem]) -> Member {
+        Member {
+            name: plan.name.clone(),
+            plan: Ok(Shared::new(plan)),
+            remarks: sentences(problems),
         }
-    };
-    each.clusters.into_iter().map(member).collect()
+    }
+
+    fn unreadable(name: String, problem: Problem) -> Member {
+        Member {
+            name,
+            plan: Err(problem.cause),
+            remarks: Vec::new(),
+        }
+    }
 }
 
-/// Takes every cluster over, with what else was chosen in a form.
+fn sentences(problems: &[Problem]) -> Vec<String> {
+    problems.iter().map(Problem::to_string).collect()
+}
+
+/// The clusters of an export.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct Export {
+    pub members: Vec<Member>,
+    /// What the import assumed or skipped in all clusters.
+    pub remarks: Vec<String>,
+}
+
+impl From<Each> for Export {
+    fn from(each: Each) -> Export {
+        let member = |ClusterOpened { cluster, opened }: ClusterOpened| match opened {
+            Ok(mut opened) => {
+                opened.plan.name = cluster.words();
+                Member::new(opened.plan, &opened.problems)
+            }
+            Err(problem) => Member::unreadable(cluster.words(), problem),
+        };
+        Export {
+            members: each.clusters.into_iter().map(member).collect(),
+            remarks: sentences(&each.problems),
+        }
+    }
+}
+
+/// Imports each cluster separately.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct TakeEach {
-    /// The form as browsers write it in an address.
+    /// The import options, as URL-encoded form fields.
     pub form: String,
 }
 
 impl Ask for TakeEach {
-    type Answer = Result<Vec<Member>, Refusal>;
+    /// The clusters, and the column mappings to remember.
+    type Answer = Result<(Export, String), Refusal>;
 
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let options = desk.tables.options(&self.form);
-        let each = desk.tables.lists.open_each(&options);
-        each.map(members).map_err(Refusal::of)
+        let each = desk.tables.lists.open_each(&options).map_err(Refusal::of)?;
+        let remembered = Options::remembered(&self.form, &desk.tables.remembered);
+        Ok((each.into(), remembered))
     }
 }
 
-/// How does the cluster of this plan stand?
+/// Imports the clusters of an earlier export. The files are sent with the request.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Judge {
-    /// What it is called.
-    pub name: String,
+pub struct Earlier {
+    /// The options of the current export, so that both are read the same way.
+    pub form: String,
 }
-
-impl Ask for Judge {
-    type Answer = FleetCluster;
-
-    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(FleetCluster)) -> FleetCluster {
-        row(&self.name, &desk.plan())
-    }
-}
-
-/// Opens the clusters of an earlier export. The files come with the question.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-pub struct Earlier;
 
 impl Ask for Earlier {
     type Answer = Result<Vec<Member>, Refusal>;
 
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let each = each_in(desk.tables.read_files(&mut |_| {}).0);
-        each.map(members).map_err(Refusal::of)
+        let (files, _) = desk.tables.read_files(&mut |_| {});
+        let each = match plans_in(&files) {
+            Some((_, texts)) => each_of(&texts),
+            None => match gather(files).map_err(Refusal::of)? {
+                Gathered::Plan(opened) => return Ok(vec![Member::new(opened.plan, &[])]),
+                Gathered::Sources(sources) => {
+                    let options = desk.tables.options(&self.form);
+                    open_each(&sources, &options).map_err(Refusal::of)?
+                }
+            },
+        };
+        Ok(Export::from(each).members)
     }
 }
 
-/// Assesses each of these clusters.
+/// The status of a cluster, and its utilization.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Rating {
+    pub row: FleetCluster,
+    /// The percentage of memory in use after the target failures, if any capacity remains.
+    pub utilization: Option<u64>,
+    /// The number of failures to tolerate.
+    pub target: u32,
+}
+
+impl Rating {
+    /// The rating of a cluster that cannot be assessed.
+    pub fn unanswered(name: &str, cause: &str) -> Rating {
+        Rating {
+            row: FleetCluster::unanswered(name, cause.to_owned()),
+            utilization: None,
+            target: 1,
+        }
+    }
+}
+
+/// Assesses the plan of one cluster.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct Judge;
+
+impl Ask for Judge {
+    type Answer = Rating;
+
+    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Rating)) -> Rating {
+        let plan = desk.plan();
+        let cluster = check(&plan).cluster;
+        let cluster = cluster.as_ref();
+        Rating {
+            row: row(&plan.name, &plan),
+            utilization: cluster.and_then(|cluster| Utilization::new(cluster).percent()),
+            target: cluster.map_or(1, |cluster| cluster.failures),
+        }
+    }
+}
+
+/// The first fix that a cluster's overview recommends.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NextStep {
+    pub title: String,
+    pub is_purchase: bool,
+}
+
+/// Finds the next step for the plan of one cluster.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct Advise;
+
+impl Ask for Advise {
+    const IS_OPTIONAL: bool = true;
+
+    /// `None` if no fix was found.
+    type Answer = Option<NextStep>;
+
+    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+        let analysis = desk.analysis();
+        let next = analysis.next_actions(&mut |_| {})?;
+        let fixes = Fixes::new(analysis.plan(), next, 1);
+        let best = fixes.options.first()?;
+        Some(NextStep {
+            title: best.change.title.clone(),
+            is_purchase: next.actions.first()?.cost() == Some(Cost::Purchase),
+        })
+    }
+}
+
+/// Assesses the clusters of an earlier export.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct JudgeAll(pub Vec<Member>);
 
@@ -106,18 +208,49 @@ impl Ask for JudgeAll {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use test_support::wording;
+/// Writes plans as one fleet file.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ToFleetFile(pub Vec<Shared<Plan>>);
 
-    use super::{Earlier, Judge, JudgeAll, TakeEach};
-    use crate::ask::inventory::{Look, Seen};
-    use crate::ask::{Ask, WorkerCache};
+impl Ask for ToFleetFile {
+    type Answer = String;
+
+    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
+        let documents = self.0.iter().map(|plan| document::encode_compact(plan));
+        plans::encode(plans::Kind::Fleet, documents.collect())
+    }
+}
+
+/// Reads the fleet file that this tab has stored, without the inventory module.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ResumeFleet(pub String);
+
+impl Ask for ResumeFleet {
+    /// Empty if the text is not a fleet file.
+    type Answer = Vec<Member>;
+
+    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(Vec<Member>)) -> Vec<Member> {
+        let member = |text: &String| match document::decode(text) {
+            Ok(plan) => Member::new(plan, &[]),
+            Err(problem) => Member::unreadable("Damaged plan".to_owned(), problem),
+        };
+        let texts = plans::decode(&self.0).map(|(_, texts)| texts);
+        texts.iter().flatten().map(member).collect()
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
     use headroom::base::Status;
     use headroom::report::fleet::Fleet;
+    use test_support::wording;
 
-    const NOW: &str = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,16\nA,a2,64,16\nB,b1,64,16\nB,b2,64,16\n\n\
-                       Cluster,VM,Memory (GiB),vCPUs,Host\nA,mail,40,2,a1\nB,web,40,2,b1\nB,files,40,2,b2\n";
+    use super::{Advise, Earlier, Export, Judge, JudgeAll, ResumeFleet, ToFleetFile};
+    use crate::ask::inventory::{Look, Seen};
+    use crate::ask::{Ask, WorkerCache, at_once};
+
+    pub const TWO_CLUSTERS: &str = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,16\nA,a2,64,16\nB,b1,64,16\nB,b2,64,16\n\n\
+                                    Cluster,VM,Memory (GiB),vCPUs,Host\nA,mail,40,2,a1\nB,web,40,2,b1\nB,files,40,2,b2\n";
 
     fn with(text: &str) -> WorkerCache {
         let mut desk = WorkerCache::default();
@@ -125,27 +258,33 @@ mod tests {
         desk
     }
 
-    #[test]
-    fn clusters_stand_side_by_side_and_are_compared_with_an_earlier_export() {
-        let _wording = wording::snapshot!();
-        let mut desk = with(NOW);
+    /// The result of dropping a file.
+    pub fn look(text: &str) -> Seen {
         let look = Look {
             remembered: String::new(),
             has_own: false,
+            form: None,
         };
-        let seen = look.answer(&mut desk, &mut |_| {});
-        assert!(
-            matches!(seen, Seen::Preview { clusters: 2, .. }),
-            "{seen:?}"
-        );
-        let form = String::new();
-        let members = TakeEach { form }.answer(&mut desk, &mut |_| {}).unwrap();
-        let rows = members.iter().map(|member| {
-            let plan = member.plan.as_ref().unwrap();
-            let name = member.name.clone();
-            crate::ask::at_once(Judge { name }, plan)
-        });
-        let fleet = Fleet::new(rows.collect());
+        look.answer(&mut with(text), &mut |_| {})
+    }
+
+    /// Cluster A is tight, and B is not safe.
+    pub fn export() -> Export {
+        match look(TWO_CLUSTERS) {
+            Seen::Fleet(export) | Seen::Clusters(export) => export,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn clusters_are_rated_and_compared_with_an_earlier_export() {
+        let _wording = wording::snapshot!();
+        let members = export().members;
+        let plans = members.iter().map(|member| member.plan.as_ref().unwrap());
+        let ratings: Vec<_> = plans.map(|plan| at_once(Judge, plan)).collect();
+        let is_over = ratings.iter().map(|one| one.utilization.unwrap() > 100);
+        assert_eq!(is_over.collect::<Vec<_>>(), [false, true]);
+        let fleet = Fleet::new(ratings.into_iter().map(|one| one.row).collect());
         let found: Vec<_> = fleet
             .clusters
             .iter()
@@ -158,10 +297,28 @@ mod tests {
                 ("A", Some(1), Status::Tight)
             ]
         );
-        let before = NOW.replace("B,files,40,2,b2\n", "");
-        let before = Earlier.answer(&mut with(&before), &mut |_| {}).unwrap();
-        let before = JudgeAll(before).answer(&mut WorkerCache::default(), &mut |_| {});
+        let before = TWO_CLUSTERS.replace("B,files,40,2,b2\n", "");
+        let form = String::new();
+        let before = Earlier { form }.answer(&mut with(&before), &mut |_| {});
+        let before = JudgeAll(before.unwrap()).answer(&mut WorkerCache::default(), &mut |_| {});
         let changes = fleet.changes(&before);
         wording::check(&changes.join("\n"), &["B", "files", "40 GiB"]);
+    }
+
+    #[test]
+    fn a_cluster_without_enough_memory_needs_a_purchase() {
+        let plan = export().members[1].plan.clone().unwrap();
+        assert!(at_once(Advise, &plan).unwrap().is_purchase);
+    }
+
+    #[test]
+    fn a_fleet_file_restores_every_plan() {
+        let desk = &mut WorkerCache::default();
+        let plans = export().members.into_iter().flat_map(|member| member.plan);
+        let plans: Vec<_> = plans.collect();
+        let text = ToFleetFile(plans.clone()).answer(desk, &mut |_| {});
+        let restored = ResumeFleet(text).answer(desk, &mut |_| {}).into_iter();
+        assert_eq!(restored.flat_map(|one| one.plan).collect::<Vec<_>>(), plans);
+        assert_eq!(ResumeFleet("{".to_owned()).answer(desk, &mut |_| {}), []);
     }
 }

@@ -1,58 +1,56 @@
 //! Worker requests that read, preview and import an inventory. The worker caches the tables between
 //! steps.
 //!
-//! The files are in the cache before [`Look`] is sent. A plan or link opens immediately, and tables
-//! produce a preview. [`Choose`] updates the preview with other options, and [`Take`] imports the
-//! tables. Each request reports its progress.
+//! The files are in the cache before [`Look`] is sent. A plan, a link or an export with several
+//! clusters opens immediately, and other tables produce a preview. [`Choose`] updates the preview
+//! with other options, and [`Take`] imports the tables. Each request reports its progress.
 //!
 //! The plan sent with these requests is the part of the open plan that is the user's own.
 
+mod preview;
+
 use headroom::base::problem::Problem;
 use headroom::format::import::{
-    Content, Controls, Draft, File, Gathered, Kind, Opened, Options, Progress, ReportedSlots,
-    add_slot_comparison, detect_and_open_text, each_of, gather_telling, own_part, plans_in,
+    Content, File, Gathered, Kind, Opened, Options, Progress, ReportedSlots, add_slot_comparison,
+    detect_and_open_text, each_of, gather_telling, own_part, plans_in,
 };
 use headroom::format::{link, plans};
-use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
 use headroom_import::Lists;
 use serde::{Deserialize, Serialize};
 
-use super::fleet::{Member, members};
+use self::preview::preview;
+pub use self::preview::{Group, Preview};
+use super::fleet::Export;
 use super::{Ask, WorkerCache};
 use crate::state::open::{Arrived, Refusal};
 
-/// What there is to be seen of an inventory.
+/// The progress or the result of reading files.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Seen {
-    /// This part of the work is done.
+    /// This share of the work is done.
     Reading(f64),
-    /// A plan, a link, or nothing that can be opened: there is nothing to be asked.
+    /// A plan, a link, or an error.
     Opened(Box<Arrived>),
-    /// Every plan that a browser had stored, as texts.
+    /// A backup of a browser's plans.
     Plans(Vec<String>),
-    /// Clusters that were saved together.
-    Fleet(Vec<Member>),
-    /// Tables.
-    Preview {
-        /// What can be chosen.
-        controls: Vec<Controls>,
-        /// What would come of it.
-        outcome: TextSection,
-        /// How many clusters there are.
-        clusters: usize,
-        /// vCenter's HA slots, for [`CompareSlots`].
-        slots: Option<Box<ReportedSlots>>,
-    },
+    /// A fleet file.
+    Fleet(Export),
+    /// Tables with several clusters that raise no question.
+    Clusters(Export),
+    /// Tables whose import the user must confirm.
+    Preview(Box<Preview>),
 }
 
-/// Looks at the files.
+/// Reads the files.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Look {
-    /// What a person said about tables of other files.
+    /// The column mappings of earlier imports.
     pub remembered: String,
-    /// Whether the plan beside the question holds anything of the user's own.
+    /// Whether the request's plan contains anything of the user's own.
     pub has_own: bool,
+    /// The options of an import that the user wants to revise. They always produce a preview.
+    pub form: Option<String>,
 }
 
 impl Ask for Look {
@@ -66,20 +64,23 @@ impl Ask for Look {
         let mut progress = Progress::new(&mut tell);
         match plans_in(&files) {
             Some((plans::Kind::Stored, texts)) => return Seen::Plans(texts),
-            Some((plans::Kind::Fleet, texts)) => return Seen::Fleet(members(each_of(&texts))),
+            Some((plans::Kind::Fleet, texts)) => return Seen::Fleet(each_of(&texts).into()),
             None => {}
         }
         let is_link = files.iter().any(is_link);
-        // Texts take about as long as the rows in them.
+        // Parsing a text takes about as long as reading its rows.
         let is_text = |file: &File| matches!(file.content, Content::Bytes(_));
         progress.step_until(if files.iter().any(is_text) { 0.5 } else { 0.05 });
         match gather_telling(files, &mut progress) {
             Ok(Gathered::Sources(sources)) => {
                 desk.tables.lists = Lists::of(sources);
                 desk.tables.remembered = self.remembered;
-                // Then they are put together.
                 progress.step_until(0.95);
-                preview(desk, "", own.as_ref(), &mut progress)
+                let form = self.form.as_deref().unwrap_or_default();
+                match preview(&mut desk.tables, form, own.as_ref(), &mut progress) {
+                    (_, Some(each)) if self.form.is_none() => Seen::Clusters(each.into()),
+                    (preview, _) => Seen::Preview(Box::new(preview)),
+                }
             }
             Ok(Gathered::Plan(opened)) => Seen::Opened(arrived(Ok(*opened), is_link).into()),
             Err(problem) => Seen::Opened(arrived(Err(problem), is_link).into()),
@@ -87,12 +88,12 @@ impl Ask for Look {
     }
 }
 
-/// Shows what would come of the choices of a form.
+/// Previews the import with the options of a form.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Choose {
-    /// The form as browsers write it in an address.
+    /// The options, as URL-encoded form fields.
     pub form: String,
-    /// Whether the plan beside the question holds anything of the user's own.
+    /// Whether the request's plan contains anything of the user's own.
     pub has_own: bool,
 }
 
@@ -102,28 +103,9 @@ impl Ask for Choose {
     fn answer(self, desk: &mut WorkerCache, tell: &mut dyn FnMut(Seen)) -> Seen {
         let own = self.has_own.then(|| desk.plan());
         let mut tell = |part| tell(Seen::Reading(part));
-        preview(
-            desk,
-            &self.form,
-            own.as_ref(),
-            &mut Progress::new(&mut tell),
-        )
-    }
-}
-
-fn preview(
-    desk: &mut WorkerCache,
-    form: &str,
-    own: Option<&Plan>,
-    progress: &mut Progress<'_>,
-) -> Seen {
-    let options = desk.tables.options(form);
-    let Draft { preview, slots } = desk.tables.lists.preview(&options, own, progress);
-    Seen::Preview {
-        controls: preview.controls,
-        outcome: preview.outcome,
-        clusters: preview.clusters,
-        slots: slots.map(Box::new),
+        let progress = &mut Progress::new(&mut tell);
+        let (preview, _) = preview(&mut desk.tables, &self.form, own.as_ref(), progress);
+        Seen::Preview(Box::new(preview))
     }
 }
 
@@ -146,21 +128,21 @@ impl Ask for CompareSlots {
     }
 }
 
-/// Takes the tables over with the choices of a form.
+/// Imports the tables as one plan.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Take {
-    /// The form as browsers write it in an address.
+    /// The options, as URL-encoded form fields.
     pub form: String,
-    /// Whether the plan beside the question holds anything of the user's own.
+    /// Whether the request's plan contains anything of the user's own.
     pub has_own: bool,
 }
 
-/// An inventory that was taken over.
+/// The result of an import.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Taken {
     /// The plan, or why there is none.
     pub arrived: Arrived,
-    /// What a person has said about the tables, to be remembered.
+    /// The column mappings to remember.
     pub remembered: String,
 }
 
@@ -181,10 +163,10 @@ impl Ask for Take {
     }
 }
 
-/// Reads rows with titles that were copied from a spreadsheet, to be added to the plan beside the question.
+/// Reads spreadsheet rows with column headers, to be added to the request's plan.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ReadRows {
-    /// What was copied.
+    /// The pasted text.
     pub text: String,
 }
 
@@ -194,7 +176,7 @@ impl Ask for ReadRows {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Arrived)) -> Arrived {
         let present = desk.plan();
         let opened = detect_and_open_text(&self.text, Some(&present));
-        // What is pasted are rows: the present ones are in their tables already.
+        // Return only the pasted rows, because the tables already contain the others.
         let rows = opened.map(|opened| Opened {
             plan: own_part(&opened.plan, &[present]).unwrap_or(opened.plan),
             ..opened
@@ -210,7 +192,7 @@ fn is_link(file: &File) -> bool {
     }
 }
 
-/// What an import says, in words; `is_link`: the text was meant to be one.
+/// Converts the result of an import. `is_link` is true if the text looks like a link.
 fn arrived(opened: Result<Opened, Problem>, is_link: bool) -> Arrived {
     let is_link = is_link || matches!(&opened, Ok(opened) if opened.kind == Kind::Link);
     match opened {

@@ -35,7 +35,7 @@ pub mod learn;
 pub mod migration;
 pub mod pairs;
 pub mod proposal_link;
-mod tables;
+pub mod tables;
 pub mod texts;
 pub mod topics;
 
@@ -156,10 +156,13 @@ questions! {
     carry::Beside,
     deepen::Deepen,
     deepen::TakeOver,
-    fixes::FindFixes,
     fixes::AssessProposal,
+    fixes::FindFixes,
+    fleet::Advise,
     fleet::Judge,
     fleet::JudgeAll,
+    fleet::ResumeFleet,
+    fleet::ToFleetFile,
     proposal_link::ReadProposal,
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,

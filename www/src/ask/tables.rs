@@ -1,32 +1,35 @@
 //! The files being imported and their parsed tables, cached between requests.
 
-use headroom::format::import::{Content, File, Options, Progress};
+use headroom::format::import::{Content, File, Options, Progress, Wanted};
 use headroom_import::Lists;
 use headroom_workbook::{content as content_of, is_packed};
 
-/// What is being looked at.
+/// The value of the form field `cluster` that imports every cluster separately.
+pub const EACH_CLUSTER: &str = "each";
+
+/// The input of the current import.
 #[derive(Default)]
 pub struct Tables {
-    /// Files that were not looked at yet.
+    /// The files that are not parsed yet.
     files: Vec<File>,
-    /// What they hold.
+    /// The parsed tables.
     pub lists: Lists,
-    /// What a person said about tables of other files.
+    /// The column mappings of earlier imports.
     pub remembered: String,
 }
 
-/// Of the time for a workbook, the part that is taken by unpacking it.
+/// The share of a workbook's import time that decompression takes.
 const UNPACKING: f64 = 0.8;
 
 impl Tables {
-    /// Adds a file to those that are looked at together.
+    /// Adds a file to the import.
     pub fn add(&mut self, name: String, bytes: Vec<u8>) {
         let content = Content::Bytes(bytes);
         self.files.push(File { name, content });
     }
 
-    /// The files that were not looked at yet, workbooks as their sheets; and how much of all the work is
-    /// done then. `tell` hears it on the way.
+    /// Takes the files, with workbooks unpacked into sheets, and returns the progress so far. `tell`
+    /// receives the progress meanwhile.
     pub fn read_files(&mut self, tell: &mut dyn FnMut(f64)) -> (Vec<File>, f64) {
         let mut files = std::mem::take(&mut self.files);
         let size = |file: &File| match &file.content {
@@ -54,8 +57,12 @@ impl Tables {
         (files, share)
     }
 
-    /// The choices of a form; where it says nothing about a table, what was remembered.
+    /// The options of a form, with the remembered mappings of the tables that it omits.
     pub fn options(&self, form: &str) -> Options {
-        Options::from_form(&format!("{form}&{}", self.remembered))
+        let mut options = Options::from_form(&format!("{form}&{}", self.remembered));
+        if matches!(&options.cluster, Wanted::One(key) if key == EACH_CLUSTER) {
+            options.cluster = Wanted::Undecided;
+        }
+        options
     }
 }

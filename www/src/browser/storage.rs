@@ -47,6 +47,8 @@ pub enum InTab {
     Compared,
     /// Clusters side by side, below a line that says what they came from.
     Clusters,
+    /// The open cluster, the edited ones and the import remarks.
+    ClusterFacts,
 }
 
 impl InTab {
@@ -54,6 +56,7 @@ impl InTab {
         match self {
             InTab::Compared => "headroom.compared.v1",
             InTab::Clusters => "headroom.clusters.v1",
+            InTab::ClusterFacts => "headroom.cluster-facts.v1",
         }
     }
 }
@@ -163,7 +166,7 @@ pub fn all() -> Vec<String> {
 pub fn discard_all() -> bool {
     write(COLUMNS, None);
     write(REMARKS, None);
-    for what in [InTab::Compared, InTab::Clusters] {
+    for what in [InTab::Compared, InTab::Clusters, InTab::ClusterFacts] {
         of_tab().map(|storage| storage.remove_item(what.key()));
     }
     KEEP.with_borrow_mut(Keep::discard_all)

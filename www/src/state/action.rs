@@ -3,13 +3,11 @@
 use std::rc::Rc;
 
 use headroom::model::Plan;
-use headroom::report::fleet::FleetCluster;
 use js_sys::Array;
 
 use super::open::{Arrived, Read};
 use super::remarks::Remarks;
-use super::{Edit, Field, Notice, Offer, ProposalAction};
-use crate::ask::fleet::Member;
+use super::{Edit, Field, FleetAction, Notice, Offer, ProposalAction};
 use crate::kit::table::Applied;
 use crate::report::{Report, Simulated};
 
@@ -35,10 +33,8 @@ pub enum Action {
     OpenTexts(Array, String),
     /// They were opened, or are not to be.
     EndImport,
-    /// Clusters were opened together, called so in words.
-    OpenClusters(Vec<Member>, String),
-    /// A worker says how one of these clusters stands: its number, and what is known.
-    Judged(Rc<Vec<Member>>, usize, Option<Box<FleetCluster>>),
+    /// The clusters of an export change.
+    Fleet(FleetAction),
     /// A link was opened: its plan is shown, the user's own is set aside.
     OpenLink(Read),
     /// The shared plan becomes the user's own.

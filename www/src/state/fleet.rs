@@ -1,53 +1,240 @@
-//! The clusters of an inventory, each with its plan and, once assessed, its status.
+//! The clusters of an export, each with its current plan, its status and its next step.
+
+pub mod table;
 
 use std::rc::Rc;
 
+use headroom::SummaryStatus;
+use headroom::base::sorting::sort_by_key;
+use headroom::model::{ImportNote, NoteResult, Plan};
 use headroom::report::fleet::{Fleet, FleetCluster};
+use js_sys::Array;
 
-use crate::ask::fleet::Member;
+use super::Look;
+use super::open::Refusal;
+use crate::ask::fleet::{Export, Member, NextStep, Rating};
+use crate::kit::Shared;
+use table::TableState;
 
-/// Clusters that were opened together.
-#[derive(Debug, Clone)]
+/// A change to the fleet.
+#[derive(Debug, Clone, PartialEq)]
+pub enum FleetAction {
+    /// Replaces the fleet and shows it.
+    Import(Clusters),
+    /// This tab's stored fleet, with this source name, is being read.
+    Resuming(String),
+    /// The stored fleet was read. It has no clusters if it is unreadable.
+    Resumed(Clusters),
+    /// Opens the cluster with this index, in this view.
+    Open(usize, Look),
+    /// A worker has assessed a plan. `None` means that it failed.
+    Rated(Rc<Plan>, Option<Shared<Rating>>),
+    /// A worker has looked for the next step of a plan.
+    Advised(Rc<Plan>, Option<NextStep>),
+    /// Starts, updates or ends the comparison with an earlier export.
+    Compare(Option<Shared<Baseline>>),
+    /// Filters, sorts or searches the table.
+    Table(TableState),
+}
+
+/// Clusters that were imported together.
+#[derive(Debug, Clone, PartialEq)]
 pub struct Clusters {
-    /// What they came from, in words.
+    /// The name of the source, for messages.
     pub what: Rc<str>,
-    /// Each cluster with its plan.
-    pub members: Rc<Vec<Member>>,
-    /// How they stand, in the order of the members; `None`: not known yet.
-    rows: Vec<Option<FleetCluster>>,
+    /// Empty while the stored fleet is being read.
+    pub entries: Vec<Rc<Entry>>,
+    /// What the import assumed or skipped in all clusters.
+    pub remarks: Shared<Vec<String>>,
+    /// The imported files and the form with the import options. A reload loses them.
+    pub source: Option<(Array, Rc<str>)>,
+    /// The cluster that the user's own plan belongs to.
+    pub open: Option<usize>,
+    /// The undo steps at which another plan was opened, each with its cluster.
+    switches: Vec<(usize, Option<usize>)>,
+    pub baseline: Option<Shared<Baseline>>,
+    pub table: TableState,
+}
+
+/// One cluster of the fleet.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Entry {
+    pub name: String,
+    /// The plan with the user's edits. `None` if the cluster could not be imported.
+    pub plan: Option<Rc<Plan>>,
+    /// The plan without edits. `None` if it was edited before a reload.
+    pub imported: Option<Rc<Plan>>,
+    /// What the import assumed or skipped in this cluster.
+    pub remarks: Vec<String>,
+    /// `None` until the plan is assessed.
+    pub rating: Option<Shared<Rating>>,
+    pub advice: Advice,
+}
+
+/// The search for a cluster's next step.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Advice {
+    Pending,
+    NoFix,
+    Fix(NextStep),
+}
+
+/// An earlier export that the fleet is compared with.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Baseline {
+    /// The name of its source.
+    pub what: String,
+    /// Its clusters and their rows. `None` while they are being read and assessed.
+    pub result: Option<Result<(Vec<Member>, Fleet), Refusal>>,
+}
+
+impl Baseline {
+    /// The rows of the earlier export.
+    pub fn fleet(&self) -> Option<&Fleet> {
+        Some(&self.result.as_ref()?.as_ref().ok()?.1)
+    }
+
+    /// The earlier plan of the cluster with this name.
+    pub fn plan(&self, name: &str) -> Option<&Rc<Plan>> {
+        let (members, _) = self.result.as_ref()?.as_ref().ok()?;
+        let member = members.iter().find(|member| member.name == name)?;
+        member.plan.as_ref().ok().map(|plan| &plan.0)
+    }
+}
+
+impl Entry {
+    fn new(member: Member) -> Entry {
+        let unanswered = |cause: &String| Shared::new(Rating::unanswered(&member.name, cause));
+        let rating = member.plan.as_ref().err().map(unanswered);
+        let plan = member.plan.ok().map(|plan| plan.0);
+        Entry {
+            name: member.name,
+            imported: plan.clone(),
+            plan,
+            remarks: member.remarks,
+            rating,
+            advice: Advice::Pending,
+        }
+    }
+
+    /// Whether this is the cluster's current plan.
+    pub fn has(&self, plan: &Rc<Plan>) -> bool {
+        self.plan.as_ref().is_some_and(|own| Rc::ptr_eq(own, plan))
+    }
+
+    /// Whether the plan differs from the imported one.
+    pub fn is_edited(&self) -> bool {
+        self.plan.is_some() && !self.imported.as_ref().is_some_and(|plan| self.has(plan))
+    }
+
+    /// The result of the assessment.
+    pub fn row(&self) -> Option<&FleetCluster> {
+        self.rating.as_ref().map(|rating| &rating.row)
+    }
+
+    /// The status. `None` if the cluster is not assessed yet, or cannot be.
+    pub fn status(&self) -> Option<SummaryStatus> {
+        self.row()?.summary_status()
+    }
+
+    /// Whether the next step comes from a search for fixes.
+    pub fn needs_fix(&self) -> bool {
+        let status = self.status();
+        status.is_some_and(|status| status < SummaryStatus::Safe)
+    }
+
+    /// The import notes that make a check fail or leave it unconfirmed.
+    pub fn findings(&self) -> impl Iterator<Item = &ImportNote> {
+        let summary = self.row().and_then(|row| row.summary.as_ref());
+        let summary = summary.filter(|summary| summary.status != SummaryStatus::NotApplicable);
+        let notes = self.plan.iter().flat_map(|plan| &plan.import_notes);
+        notes.filter(move |note| {
+            note.result != NoteResult::Read
+                && summary.is_some_and(|summary| !summary.state(note.check).is_acceptable())
+        })
+    }
 }
 
 impl Clusters {
-    /// Nothing is known yet, but for clusters that have no plan.
-    pub fn new(members: Vec<Member>, what: &str) -> Clusters {
-        let row = |member: &Member| {
-            let why = member.plan.as_ref().err()?;
-            Some(FleetCluster::unanswered(&member.name, why.clone()))
-        };
+    /// The clusters of an export, none of them assessed.
+    pub fn new(export: Export, what: &str, source: Option<(Array, Rc<str>)>) -> Clusters {
+        let entries = export.members.into_iter().map(Entry::new);
         Clusters {
             what: what.into(),
-            rows: members.iter().map(row).collect(),
-            members: Rc::new(members),
+            entries: entries.map(Rc::new).collect(),
+            remarks: Shared::new(export.remarks),
+            source,
+            open: None,
+            switches: Vec::new(),
+            baseline: None,
+            table: TableState::default(),
         }
     }
 
-    /// Takes over how one of them stands; `None`: nobody could say.
-    pub fn judge(&mut self, at: usize, row: Option<FleetCluster>) {
-        if let (Some(known), Some(member)) = (self.rows.get_mut(at), self.members.get(at)) {
-            let why = || "The calculation stopped unexpectedly. Open the file again.".to_owned();
-            let row = row.unwrap_or_else(|| FleetCluster::unanswered(&member.name, why()));
-            *known = Some(row);
-        }
+    /// The number of clusters that are not assessed yet.
+    pub fn pending(&self) -> usize {
+        let entries = self.entries.iter();
+        entries.filter(|entry| entry.rating.is_none()).count()
     }
 
-    /// How many are known.
-    pub fn known(&self) -> usize {
-        self.rows.iter().flatten().count()
-    }
-
-    /// All of them, those in danger first; `None`: some are still being answered.
+    /// The rows of all clusters, highest risk first. `None` while some are pending.
     pub fn fleet(&self) -> Option<Fleet> {
-        let rows: Option<Vec<FleetCluster>> = self.rows.iter().cloned().collect();
-        rows.map(Fleet::new)
+        let rows = self.entries.iter().map(|entry| {
+            let row = entry.row()?.clone();
+            let name = entry.name.clone();
+            Some(FleetCluster { name, ..row })
+        });
+        rows.collect::<Option<Vec<_>>>().map(Fleet::new)
+    }
+
+    /// The plans that are not assessed yet.
+    pub fn unrated(&self) -> Vec<Rc<Plan>> {
+        let entries = self.entries.iter().filter(|entry| entry.rating.is_none());
+        entries.filter_map(|entry| entry.plan.clone()).collect()
+    }
+
+    /// The plans whose next step is still to be found, highest risk first.
+    pub fn unadvised(&self) -> Vec<Rc<Plan>> {
+        let is_wanted = |entry: &&Rc<Entry>| entry.needs_fix() && entry.advice == Advice::Pending;
+        let mut entries: Vec<_> = self.entries.iter().filter(is_wanted).collect();
+        sort_by_key(&mut entries, |entry| table::risk(entry));
+        let plans = entries.into_iter().filter_map(|entry| entry.plan.clone());
+        plans.collect()
+    }
+
+    /// The cluster that is open as the user's own plan.
+    pub fn open_entry(&self) -> Option<&Entry> {
+        self.entries.get(self.open?).map(|entry| &**entry)
+    }
+
+    /// The cluster with this plan. Results for a replaced plan find none.
+    pub(super) fn with_plan(&mut self, plan: &Rc<Plan>) -> Option<&mut Entry> {
+        let entry = self.entries.iter_mut().find(|entry| entry.has(plan));
+        entry.map(Rc::make_mut)
+    }
+
+    /// Records that the plan of this undo step was opened, and is this cluster or none.
+    pub(super) fn switch(&mut self, step: usize, cluster: Option<usize>) {
+        self.discard_from(step);
+        self.switches.push((step, cluster));
+    }
+
+    /// Forgets the switches that can no longer be redone.
+    pub(super) fn discard_from(&mut self, step: usize) {
+        self.switches.retain(|(start, _)| *start < step);
+    }
+
+    /// Stores the plan of an undo step in the cluster that it belongs to.
+    pub(super) fn follow(&mut self, step: usize, plan: &Rc<Plan>) {
+        let switch = self.switches.iter().rfind(|(start, _)| *start <= step);
+        self.open = switch.and_then(|(_, cluster)| *cluster);
+        let entry = self.open.and_then(|at| self.entries.get_mut(at));
+        if let Some(entry) = entry.filter(|entry| !entry.has(plan)).map(Rc::make_mut) {
+            if !plan.name.trim().is_empty() {
+                entry.name.clone_from(&plan.name);
+            }
+            entry.plan = Some(plan.clone());
+            (entry.rating, entry.advice) = (None, Advice::Pending);
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! The model from which all views render.
 
+mod fleet;
 mod proposing;
 mod reduce;
 
@@ -51,7 +52,7 @@ pub struct Model {
     pub simulated: Option<Rc<Simulated>>,
     /// Files and texts that are being opened, and what they are called.
     pub importing: Option<(Array, String)>,
-    /// Clusters that were opened side by side.
+    /// The clusters of the last export with several.
     pub clusters: Option<Clusters>,
     /// The last proposed change, which may belong to an earlier plan.
     proposal: Option<Proposal>,

@@ -7,7 +7,7 @@ use yew::Reducible;
 use super::Model;
 use crate::plan::route_of;
 use crate::state::rows::follow_hosts;
-use crate::state::{Action, Clusters, Notice};
+use crate::state::{Action, Notice};
 
 impl Reducible for Model {
     type Action = Action;
@@ -20,6 +20,7 @@ impl Reducible for Model {
             Action::OpenLink(_) | Action::BackToMine | Action::Merge(_) => true,
             _ => false,
         };
+        let is_new_step = !matches!(action, Action::Undo | Action::Redo | Action::Fleet(_));
         if is_not_typed {
             model.epoch += 1;
             model.is_typing = false;
@@ -42,16 +43,7 @@ impl Reducible for Model {
             }
             Action::OpenTexts(texts, what) => model.importing = Some((texts, what)),
             Action::EndImport => model.importing = None,
-            Action::OpenClusters(members, what) => {
-                model.clusters = Some(Clusters::new(members, &what));
-                model.look = model.look.with_view("clusters");
-            }
-            Action::Judged(about, at, row) => {
-                let clusters = model.clusters.as_mut();
-                if let Some(clusters) = clusters.filter(|one| Rc::ptr_eq(&one.members, &about)) {
-                    clusters.judge(at, row.map(|row| *row));
-                }
-            }
+            Action::Fleet(action) => model.change_fleet(action),
             Action::OpenLink(Ok(plan)) => model.open_link(plan),
             Action::OpenLink(Err(refusal)) => model.notify(Notice::refused(&refusal)),
             Action::KeepCopy => model.keep_copy(),
@@ -113,6 +105,7 @@ impl Reducible for Model {
             model.report_closed_preview(&self);
         }
         model.end_first_visit();
+        model.follow_cluster(&self, is_new_step);
         Rc::new(model)
     }
 }

@@ -1,0 +1,170 @@
+//! The content of the import dialog: the result, the questions, and options and details on demand.
+
+use headroom::CheckState;
+use headroom::base::words::counted;
+use headroom::format::import::{Choice, Input};
+use headroom::model::{ImportNote, NoteResult};
+use headroom::settings::choices::Choice as _;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::ask::inventory::{Group, Preview};
+use crate::ask::tables::EACH_CLUSTER;
+use crate::kit::answer::pieces;
+use crate::kit::{Answer, Icon, check_class, check_icon};
+
+/// Adds the legends of a preview's questions.
+pub fn add_questions(legends: &mut Vec<String>, preview: &Preview) {
+    for group in preview.groups.iter().filter(|group| group.is_question) {
+        if !legends.contains(&group.controls.legend) {
+            legends.push(group.controls.legend.clone());
+        }
+    }
+}
+
+/// Whether the form selects every cluster separately.
+pub fn imports_each(preview: &Preview) -> bool {
+    let mut inputs = preview.groups.iter().flat_map(|one| &one.controls.inputs);
+    inputs.any(|input| {
+        input.name == "cluster"
+            && matches!(&input.choice, Choice::One(_, key) if key == EACH_CLUSTER)
+    })
+}
+
+/// Everything above the buttons. `questions` are the legends of the groups that are always shown.
+pub fn content(preview: &Preview, what: &str, questions: &[String], details: &Answer) -> Html {
+    let is_question = |group: &&Group| questions.contains(&group.controls.legend);
+    let (asked, optional): (Vec<_>, Vec<_>) = preview.groups.iter().partition(is_question);
+    let (icon, tone) = if preview.can_import {
+        (Icon::Servers, None)
+    } else {
+        (Icon::Info, Some("unknown"))
+    };
+    let summary = match preview.warnings {
+        0 => "Details".to_owned(),
+        number => format!(
+            "Details and {}",
+            counted(number as u64, "warning", "warnings")
+        ),
+    };
+    html! {
+        <>
+            <input type="hidden" name="form" value="1" />
+            <div class="import-result" role="status">
+                <span class={classes!("emblem", tone)}>{ icon.html() }</span>
+                <div>
+                    <p><b>{ &preview.headline }</b></p>
+                    { for preview.notes.iter().map(|text| html! { <p>{ text }</p> }) }
+                    <small>{ format!("Read from {what}") }</small>
+                </div>
+            </div>
+            <div class="import-groups">{ for asked.into_iter().map(|one| group(one, false)) }</div>
+            <section>
+                if !preview.findings.is_empty() {
+                    <h3>{ "Notes that affect the verdict" }</h3>
+                    <ul class="import-findings">{ for preview.findings.iter().map(finding) }</ul>
+                }
+            </section>
+            <div>
+                <details class="import-more">
+                    <summary>{ "Options" }</summary>
+                    <div class="import-groups">{ for optional.into_iter().map(|one| group(one, true)) }</div>
+                </details>
+                <details class="import-more">
+                    <summary>{ summary }</summary>
+                    <div class="import-details">{ pieces(&details.pieces) }</div>
+                </details>
+            </div>
+        </>
+    }
+}
+
+/// An import note as a list item, with its effect on a check.
+pub fn finding(note: &ImportNote) -> Html {
+    let state = match note.result {
+        NoteResult::Failed => CheckState::Fail,
+        _ => CheckState::Unconfirmed,
+    };
+    html! {
+        <li>
+            <span class={classes!("status", check_class(state))} title={state.label()}>
+                { check_icon(state) }{ note.check.word().label }<span class="hidden">{ format!(": {}. ", state.label()) }</span>
+            </span>
+            <span>{ note.text.as_deref().unwrap_or(note.result.word().label) }</span>
+        </li>
+    }
+}
+
+/// A group of inputs. Only a column mapping has a visible legend, and an optional one is folded.
+fn group(group: &Group, is_optional: bool) -> Html {
+    let (legend, inputs) = (&group.controls.legend, &group.controls.inputs);
+    let is_mapping = inputs.iter().any(|input| input.name.starts_with("table-"));
+    let fields = html! { <div class="import-fields">{ for inputs.iter().map(input) }</div> };
+    if is_mapping && is_optional {
+        return html! { <details key={legend.as_str()}><summary>{ legend }</summary>{ fields }</details> };
+    }
+    html! {
+        <fieldset key={legend.as_str()}>
+            <legend class={(!is_mapping).then_some("hidden")}>{ legend }</legend>
+            { fields }
+        </fieldset>
+    }
+}
+
+fn input(input: &Input) -> Html {
+    let name = input.name.clone();
+    let field = match &input.choice {
+        Choice::Check(value, is_set) | Choice::Either(value, is_set) => {
+            let kind = match input.choice {
+                Choice::Check(..) => "checkbox",
+                _ => "radio",
+            };
+            return html! {
+                <label class="choice" key={input.name.as_str()}>
+                    <input type={kind} {name} value={value.clone()} checked={*is_set} />{ &input.label }
+                </label>
+            };
+        }
+        Choice::One(values, chosen) => {
+            let option = |(value, label): &(String, String)| {
+                // Browsers would submit the label in place of an empty value.
+                let key = if value.is_empty() { "-" } else { value };
+                html! { <option value={key.to_owned()} selected={value == chosen}>{ label }</option> }
+            };
+            html! { <select {name}>{ for values.iter().map(option) }</select> }
+        }
+        Choice::Text(text) => {
+            html! { <input type="text" {name} value={text.clone()} autocomplete="off" /> }
+        }
+    };
+    html! { <label key={input.name.as_str()}><span class="label">{ &input.label }</span>{ field }</label> }
+}
+
+/// The preview with the value of an input event.
+pub fn with_input(preview: &Preview, event: &InputEvent) -> Preview {
+    let mut preview = preview.clone();
+    let target = event.target();
+    let text = target
+        .as_ref()
+        .and_then(JsCast::dyn_ref::<HtmlInputElement>);
+    let list = target
+        .as_ref()
+        .and_then(JsCast::dyn_ref::<HtmlSelectElement>);
+    let (name, entered, is_set) = match (text, list) {
+        (Some(input), _) => (input.name(), input.value(), input.checked()),
+        (None, Some(list)) => (list.name(), list.value(), true),
+        (None, None) => return preview,
+    };
+    let groups = preview.groups.iter_mut();
+    let inputs = groups.flat_map(|group| &mut group.controls.inputs);
+    for input in inputs.filter(|input| input.name == name) {
+        match &mut input.choice {
+            Choice::Check(value, is_checked) if *value == entered => *is_checked = is_set,
+            Choice::Check(..) => {}
+            Choice::Either(value, is_chosen) => *is_chosen = *value == entered,
+            Choice::One(_, value) | Choice::Text(value) => value.clone_from(&entered),
+        }
+    }
+    preview
+}

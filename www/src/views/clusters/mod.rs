@@ -1,0 +1,86 @@
+//! The All clusters view: how many clusters are at risk, and a row for each.
+//!
+//! | Module | Content |
+//! |---|---|
+//! | [`summary`] | The headline and the summary cards |
+//! | [`table`], [`row`] | The table with its filters, and one cluster in it |
+//! | [`changes`] | The comparison with an earlier export |
+//! | [`notes`] | The import notes that affect a verdict |
+//! | [`downloads`] | CSV, Markdown and the fleet file |
+
+mod changes;
+mod downloads;
+mod notes;
+mod row;
+mod summary;
+mod table;
+
+use yew::prelude::*;
+
+use super::Page;
+use crate::browser::page::pick_files;
+use crate::kit::{Icon, empty_state, sends};
+use crate::state::fleet::table::TableState;
+use crate::state::{Action, Clusters, FleetAction, Look};
+
+/// The view.
+pub fn clusters(page: Page<'_>) -> Html {
+    let Some(clusters) = &page.model.clusters else {
+        return nothing_imported();
+    };
+    if clusters.entries.is_empty() {
+        return html! {
+            <div><h1>{ "All clusters" }</h1><p class="state soft" role="status">{ "Calculating…" }</p></div>
+        };
+    }
+    html! {
+        <>
+            <div class="fleet-heading">
+                { summary::headline(clusters) }
+                <div class="inline no-print">
+                    if let Some((files, _)) = &clusters.source {
+                        <button type="button" onclick={sends(page.dispatch, Action::OpenTexts(files.clone(), clusters.what.to_string()))}>
+                            { "Import options" }
+                        </button>
+                    }
+                    <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Add.html() }{ "Import" }</button>
+                </div>
+            </div>
+            { summary::cards(page, clusters) }
+            { changes::card(page, clusters) }
+            { table::card(page, clusters) }
+            { notes::dialog(page, clusters) }
+        </>
+    }
+}
+
+fn nothing_imported() -> Html {
+    let import = html! {
+        <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Import an export" }</button>
+    };
+    let text = "Import an export with several clusters, such as an RVTools workbook. Each cluster \
+                gets a status and a next step.";
+    html! {
+        <>
+            <h1>{ "All clusters" }</h1>
+            { empty_state(Icon::Clusters, "Which clusters are at risk?", text, import) }
+        </>
+    }
+}
+
+/// A view without simulated failures, which belong to the previous cluster.
+fn look_at(view: &str) -> Look {
+    Look::default().with_view(view)
+}
+
+/// Opens a cluster in a view.
+fn open<E>(page: Page<'_>, index: usize, look: Look) -> Callback<E> {
+    sends(page.dispatch, Action::Fleet(FleetAction::Open(index, look)))
+}
+
+/// Changes the state of the table.
+fn change<E>(page: Page<'_>, clusters: &Clusters, edit: impl Fn(&mut TableState)) -> Callback<E> {
+    let mut table = clusters.table.clone();
+    edit(&mut table);
+    sends(page.dispatch, Action::Fleet(FleetAction::Table(table)))
+}

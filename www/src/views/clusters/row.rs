@@ -1,0 +1,144 @@
+//! One cluster in the fleet table.
+
+use headroom::SummaryStatus;
+use headroom::base::words::{counted, list, vms};
+use headroom::model::CheckKind;
+use headroom::report::fleet::FleetCluster;
+use headroom::settings::choices::Choice;
+use yew::prelude::*;
+
+use super::{Page, look_at, open};
+use crate::ask::fleet::Rating;
+use crate::kit::names::without_domain;
+use crate::kit::{check_class, check_icon, meter, sends, status_pill};
+use crate::state::fleet::table::Found;
+use crate::state::fleet::{Advice, Entry};
+use crate::state::{Action, Clusters};
+use crate::views::compare::{self, Source};
+
+/// The row.
+pub fn row(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
+    let cells = match &found.entry.rating {
+        None => {
+            let columns = (CheckKind::ALL.len() + 3).to_string();
+            html! { <td role="cell" class="soft" colspan={columns}>{ "Assessing…" }</td> }
+        }
+        Some(rating) => html! {
+            <>
+                <td role="cell" class="fleet-status">{ status(&rating.row) }</td>
+                { for CheckKind::ALL.iter().map(|kind| check(&rating.row, *kind)) }
+                <td role="cell" class="fleet-load">{ utilization(rating) }</td>
+                <td role="cell" class="fleet-finding">
+                    { finding(found.entry, &rating.row) }
+                    { next_step(page, clusters, found, &rating.row) }
+                </td>
+            </>
+        },
+    };
+    html! { <tr role="row" key={found.index}>{ name(page, found) }{ cells }</tr> }
+}
+
+fn name(page: Page<'_>, found: &Found<'_>) -> Html {
+    let Found { index, entry, .. } = found;
+    let Some(plan) = &entry.plan else {
+        return html! { <th scope="row" role="rowheader"><b>{ &entry.name }</b></th> };
+    };
+    let platform = plan.platform.facts().name;
+    let hosts = counted(plan.host_count(), "host", "hosts");
+    html! {
+        <th scope="row" role="rowheader">
+            <button type="button" class="fleet-name" onclick={open(page, *index, look_at("overview"))}>{ &entry.name }</button>
+            if entry.is_edited() && entry.imported.is_some() {
+                <button type="button" class="pill info" title="Show what was changed" aria-label={format!("Edited: {}", entry.name)}
+                    onclick={open(page, *index, compare::look(Source::Imported))}>{ "Edited" }</button>
+            } else if entry.is_edited() {
+                <span class="pill info">{ "Edited" }</span>
+            }
+            <small>{ format!("{} · {hosts} · {}", platform.trim_start_matches("VMware "), vms(plan.vm_count())) }</small>
+            if !found.matches.is_empty() {
+                <small class="fleet-match">{ format!("Contains {}", list(&found.matches, 2)) }</small>
+            }
+        </th>
+    }
+}
+
+fn status(row: &FleetCluster) -> Html {
+    match &row.summary {
+        Some(summary) if summary.status != SummaryStatus::NotApplicable => status_pill(summary),
+        _ => html! { <span class="pill">{ row.label() }</span> },
+    }
+}
+
+fn check(row: &FleetCluster, kind: CheckKind) -> Html {
+    let check = row.summary.as_ref().and_then(|summary| summary.check(kind));
+    let Some(check) = check else {
+        return html! { <td role="cell" class="fleet-check" /> };
+    };
+    let concern = (!check.state.is_acceptable()).then_some("is-concern");
+    let title = format!("{}: {}", check.state.label(), check.finding);
+    html! {
+        <td role="cell" class={classes!("fleet-check", check_class(check.state), concern)} data-head={check.label()} {title}>
+            { check_icon(check.state) }<span class="hidden">{ check.state.label() }</span>
+        </td>
+    }
+}
+
+fn utilization(rating: &Rating) -> Html {
+    let Some(percent) = rating.utilization else {
+        return Html::default();
+    };
+    html! {
+        <>
+            <span class={(percent > 100).then_some("broken")}>{ format!("{percent}%") }</span>
+            { meter(percent as f64 / 100.0) }
+            <small class={(rating.target == 1).then_some("phone-only")}>{ format!("of N+{} memory", rating.target) }</small>
+        </>
+    }
+}
+
+/// The reason for the status. The headline of an unconfirmed cluster only repeats the check columns.
+fn finding(entry: &Entry, row: &FleetCluster) -> Html {
+    let summary = row.summary.as_ref();
+    let unconfirmed = summary.filter(|summary| summary.status == SummaryStatus::Unconfirmed);
+    let concern = unconfirmed.and_then(|summary| summary.concerns().next());
+    let full = concern.map_or(&row.verdict, |check| &check.finding);
+    let text = match &entry.plan {
+        Some(plan) => without_domain(plan, full),
+        None => full.clone(),
+    };
+    html! { <p title={full.clone()}>{ text }</p> }
+}
+
+fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>, row: &FleetCluster) -> Html {
+    let Found { index, entry, .. } = found;
+    let link = |text: String, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="plain fleet-step" {onclick}>{ text }<span aria-hidden="true">{ "\u{a0}→" }</span></button> }
+    };
+    let Some(plan) = &entry.plan else {
+        let Some((files, _)) = &clusters.source else {
+            return html! { <small>{ "Correct the export and import it again" }</small> };
+        };
+        let revise = Action::OpenTexts(files.clone(), clusters.what.to_string());
+        return link(
+            "Check the import options".to_owned(),
+            sends(page.dispatch, revise),
+        );
+    };
+    let text = match (entry.status(), &entry.advice) {
+        (None, _) => "Complete the inventory".to_owned(),
+        (Some(SummaryStatus::NotApplicable), _) if plan.vm_count() == 0 => {
+            "Review the inventory".to_owned()
+        }
+        (Some(SummaryStatus::NotApplicable), _) => "Review this host".to_owned(),
+        (Some(SummaryStatus::Safe), _) => match row.headroom.as_str() {
+            "1" => "Capacity for 1 more VM".to_owned(),
+            number => format!("Capacity for {number} more VMs"),
+        },
+        (_, Advice::Pending) => {
+            return html! { <small class="state">{ "Calculating the next step…" }</small> };
+        }
+        (_, Advice::NoFix) => "Review the checks".to_owned(),
+        (_, Advice::Fix(step)) => without_domain(plan, &step.title),
+    };
+    link(text, open(page, *index, look_at("overview")))
+}
