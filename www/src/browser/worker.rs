@@ -25,7 +25,7 @@ use web_sys::{MessageEvent, WorkerOptions, WorkerType};
 
 use crate::ask::{Ask, Listed, Module, Plans, decode, encode};
 
-pub use turns::{Alone, ask_alone, ask_aside, prepare_each};
+pub use turns::{Alone, ask_alone, ask_aside, ask_each, prepare_each};
 
 /// Milliseconds after which a worker that has not begun is given up, if none ever has: another one
 /// is only slow, and the page must not stand still for its question.

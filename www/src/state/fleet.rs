@@ -52,13 +52,16 @@ pub struct Clusters {
     pub open: Option<usize>,
     /// The undo steps at which another plan was opened, each with its cluster.
     switches: Vec<(usize, Option<usize>)>,
+    /// The earlier export, while one is compared.
     pub baseline: Option<Shared<Baseline>>,
+    /// The filter, the search and the order of the table.
     pub table: TableState,
 }
 
 /// One cluster of the fleet.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Entry {
+    /// The name in the table, which follows that of the plan.
     pub name: String,
     /// The plan with the user's edits. `None` if the cluster could not be imported.
     pub plan: Option<Rc<Plan>>,
@@ -68,14 +71,18 @@ pub struct Entry {
     pub remarks: Vec<String>,
     /// `None` until the plan is assessed.
     pub rating: Option<Shared<Rating>>,
+    /// The next step, if the status calls for one.
     pub advice: Advice,
 }
 
 /// The search for a cluster's next step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Advice {
+    /// The search has not finished.
     Pending,
+    /// No complete fix was found.
     NoFix,
+    /// The best fix.
     Fix(NextStep),
 }
 
@@ -140,7 +147,7 @@ impl Entry {
     /// Whether the next step comes from a search for fixes.
     pub fn needs_fix(&self) -> bool {
         let status = self.status();
-        status.is_some_and(|status| status < SummaryStatus::Safe)
+        status.is_some_and(|status| status <= SummaryStatus::Unconfirmed)
     }
 
     /// The import notes that make a check fail or leave it unconfirmed.

@@ -153,3 +153,21 @@ pub fn ask_aside<Q: Ask>(
     });
     asked.replace(Some(alone));
 }
+
+/// Asks each question about its plan. `hear` gets the number that came with the question, and the answer, in the
+/// order of the answers; none: a worker has failed. Those without an answer are taken back when the result is dropped.
+pub fn ask_each<Q: Ask>(
+    questions: impl Iterator<Item = (usize, Q, Rc<Plan>)>,
+    hear: impl Fn(usize, Option<Q::Answer>) + 'static,
+) -> Vec<Alone<Q::Module>> {
+    let hear = Rc::new(hear);
+    let asked = questions.map(|(number, question, plan)| {
+        let hear = hear.clone();
+        ask_alone(question, Some(&plan), move |heard| {
+            if let Heard::Answer(answer) = heard {
+                hear(number, answer);
+            }
+        })
+    });
+    asked.collect()
+}

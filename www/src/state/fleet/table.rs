@@ -15,8 +15,11 @@ pub const PAGE: usize = 200;
 pub struct TableState {
     /// `None` shows all clusters.
     pub filter: Option<SummaryStatus>,
+    /// Part of the name of a cluster, a VM or a host.
     pub query: String,
+    /// The column that sets the order.
     pub sort: Column,
+    /// Whether the column's usual order is reversed.
     pub is_reversed: bool,
     /// The number of pages shown after the first.
     pub more_pages: usize,
@@ -27,9 +30,12 @@ pub struct TableState {
 /// A column that sorts the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Column {
+    /// Alphabetical order.
     Name,
+    /// Highest risk first.
     #[default]
     Status,
+    /// Highest utilization first.
     Utilization,
 }
 
@@ -37,6 +43,7 @@ pub enum Column {
 pub struct Found<'a> {
     /// The index in [`Clusters::entries`].
     pub index: usize,
+    /// The cluster.
     pub entry: &'a Entry,
     /// The VMs and hosts that match the search, if the cluster's name does not.
     pub matches: Vec<&'a str>,

@@ -104,7 +104,7 @@ fn search(page: Page<'_>, clusters: &Clusters) -> Html {
         }))
     });
     html! {
-        <div class="fleet-search">
+        <div class="search-box end">
             { Icon::Search.html() }
             <input type="search" placeholder="Find a cluster or VM" aria-label="Find a cluster or VM"
                 value={clusters.table.query.clone()} {oninput} />
