@@ -2,17 +2,15 @@
 
 use headroom::advice::change::places;
 use headroom::assess::Answers;
-use headroom::base::sorting::sort_by;
-use headroom::cluster::{HostIndex, Placement};
+use headroom::cluster::Placement;
 use headroom::placement::Answer;
 use headroom::report::placement::moves;
-use headroom::settings::Effort;
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};
-use crate::report::{Report, Simulated};
+use crate::report::{Report, Simulated, Simulation};
 
-/// Every answer that is there at once.
+/// The verdict and the other immediate results.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub struct Assess;
 
@@ -25,12 +23,12 @@ impl Ask for Assess {
     }
 }
 
-/// What happens when these hosts fail at once?
+/// Simulates the simultaneous failure of some hosts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Simulate {
-    /// The hosts, the first of the plan being 1.
+    /// The numbers of the failed hosts, from 1.
     pub failed: Vec<u32>,
-    /// Whether the VMs live as planned, not as they do now.
+    /// Whether to use the proposed placement instead of the current one.
     pub is_planned: bool,
 }
 
@@ -40,32 +38,13 @@ impl Ask for Simulate {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let (plan, known) = desk.known();
         let answers = known.assessment.answers.as_ref()?;
-        let in_service: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
-        let failed = self
-            .failed
-            .iter()
-            .filter_map(|number| number.checked_sub(1));
-        let failed = failed
-            .map(HostIndex)
-            .filter(|host| in_service.contains(host));
-        let mut failed: Vec<HostIndex> = failed.collect();
-        sort_by(&mut failed, Ord::cmp);
-        failed.dedup();
         let placement = placement(answers, self.is_planned);
-        let outcome =
-            (!failed.is_empty()).then(|| answers.fail_in(placement, &failed, Effort::INTERACTIVE));
-        let policy = &known.assessment.policy;
-        Some(Simulated::of(
-            plan,
-            policy,
-            answers,
-            placement,
-            outcome.as_ref(),
-        ))
+        let simulation = Simulation::new(plan, answers, &known.levels, placement);
+        Some(Simulated::new(&simulation, &simulation.hosts(&self.failed)))
     }
 }
 
-/// The placement that is looked at: the planned one, where VMs would have to move to it.
+/// The proposed placement if it is requested and differs, or else the tested one.
 pub(super) fn placement(answers: &Answers, is_planned: bool) -> &Placement {
     match &answers.planned {
         Answer::Placed(better) if is_planned && !moves(answers).is_empty() => &better.placement,

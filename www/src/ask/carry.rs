@@ -3,7 +3,6 @@
 use headroom::advice::change::places;
 use headroom::assess::Answers;
 use headroom::base::sorting::sort_by;
-use headroom::chart::hosts::{hosts, units_on};
 use headroom::cluster::{HostIndex, Placement, UnitIndex};
 use headroom::model::{Plan, VmGroup, member_name};
 use headroom::report::{VerdictText, verdict};
@@ -13,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::assess::placement;
 use super::desk::Known;
 use super::{Ask, WorkerCache};
+use crate::report::load::{Loads, units_by_host};
 
 /// A VM that is moved. VMs that must stay together move together.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -77,7 +77,7 @@ impl Ask for Beside {
     type Answer = Vec<Shown>;
 
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let (plan, known) = desk.known();
+        let (_, known) = desk.known();
         let Some(answers) = &known.assessment.answers else {
             return Vec::new();
         };
@@ -85,15 +85,15 @@ impl Ask for Beside {
             return Vec::new();
         };
         let placement = placement(answers, self.is_planned);
-        let scale = hosts(plan, &known.assessment.policy, answers, placement, None).end;
-        let mut sum = Memory::ZERO;
-        let units = units_on(&answers.cluster, placement, host).into_iter();
+        let scale = Loads::before(&answers.cluster, placement).scale();
+        let mut end = 0;
+        let units = units_on(answers, placement, host).into_iter();
         let shown = units.map(|(unit, memory)| {
-            sum = sum.plus(memory);
+            end += memory;
             let name = answers.cluster.unit_name(unit);
             Shown {
-                label: format!("{name}, {}", exact_memory(memory)),
-                end: sum.kib() as f64 / scale.kib().max(1) as f64,
+                label: format!("{name}, {}", exact_memory(Memory::from_kib(memory as u64))),
+                end: end as f64 / scale as f64,
             }
         });
         shown.collect()
@@ -116,14 +116,12 @@ impl Ask for Carry {
         let [from, to] = [self.from, self.to].map(|number| host_numbered(answers, number));
         let (from, to) = (from?, to?);
         let placement = placement(answers, self.is_planned);
-        let units = units_on(cluster, placement, from);
+        let units = units_on(answers, placement, from);
         let number = match self.which {
             Which::Number(number) => number.min(units.len().checked_sub(1)?),
             Which::At(part) => {
-                let policy = &known.assessment.policy;
-                let end = hosts(plan, policy, answers, placement, None).end;
-                let pointed = Memory::from_kib((part.max(0.0) * end.kib() as f64) as u64);
-                at(&units, pointed)?
+                let scale = Loads::before(cluster, placement).scale();
+                unit_at(&units, (part.max(0.0) * scale as f64) as i64)?
             }
         };
         let (unit, _) = *units.get(number)?;
@@ -146,12 +144,17 @@ impl Ask for Carry {
     }
 }
 
-/// The number of the unit that a bar shows where this much memory is to its left.
-fn at(units: &[(UnitIndex, Memory)], pointed: Memory) -> Option<usize> {
-    let mut end = Memory::ZERO;
+/// The units of a host with their memory in KiB, in the order of its bar.
+fn units_on(answers: &Answers, placement: &Placement, host: HostIndex) -> Vec<(UnitIndex, i64)> {
+    units_by_host(&answers.cluster, placement).swap_remove(host.position())
+}
+
+/// The position of the unit that a bar shows at this offset in KiB.
+fn unit_at(units: &[(UnitIndex, i64)], offset: i64) -> Option<usize> {
+    let mut end = 0;
     units.iter().position(|(_, memory)| {
-        end = end.plus(*memory);
-        pointed < end
+        end += memory;
+        offset < end
     })
 }
 

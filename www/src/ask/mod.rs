@@ -9,6 +9,7 @@
 //! | [`carry`] | Moving or pinning a VM |
 //! | [`deepen`] | Results that the first assessment left open |
 //! | [`fixes`], [`proposal_link`] | Ranked fixes, and the preview, scripts and link of a proposal |
+//! | [`failure`] | The worst failure, the list of failures and outage times |
 //! | [`pairs`] | Failures of host pairs |
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`texts`] | Links, plan files and exports |
@@ -29,6 +30,7 @@ pub mod carry;
 pub mod deepen;
 pub mod desk;
 pub mod fixes;
+pub mod failure;
 pub mod fleet;
 pub mod inventory;
 pub mod learn;
@@ -159,6 +161,8 @@ questions! {
     fixes::AssessProposal,
     fixes::FindFixes,
     fleet::Advise,
+    failure::DrawFailure,
+    failure::ListFailures,
     fleet::Judge,
     fleet::JudgeAll,
     fleet::ResumeFleet,
@@ -174,6 +178,7 @@ questions! {
 questions! {
     /// Questions of the other views, and of dialogs.
     Views, Views of Plans:
+    failure::EstimateOutage,
     pairs::Pairs,
     topics::Topic,
     topics::Explain,

@@ -34,6 +34,11 @@ impl<'a> Alike<'a> {
         }
     }
 
+    /// A name without the common suffix.
+    pub fn without_domain<'b>(&self, name: &'b str) -> &'b str {
+        name.strip_suffix(self.end).unwrap_or(name)
+    }
+
     /// A name without that.
     pub fn rest<'b>(&self, name: &'b str) -> &'b str {
         let rest = name.strip_suffix(self.end).unwrap_or(name);

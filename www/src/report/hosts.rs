@@ -1,167 +1,166 @@
 //! View data for the load of each host and for simulated failures.
 
 use headroom::assess::Answers;
-use headroom::base::words::{list, vms};
-use headroom::chart::drawing::{Row, Tone};
-use headroom::chart::hosts::{self, HostChart, hosts};
-use headroom::cluster::{Cluster, Dimension, Placement, UnitIndex, VmIndex};
+use headroom::base::words::vms;
+use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
-use headroom::report::failure::{FailureText, failure, left_over_memory};
-use headroom::report::hosts::{bar as label, load, vcpus_per_core};
-use headroom::report::predicted::{self, PredictedText};
-use headroom::report::words;
-use headroom::settings::PolicyInForce;
+use headroom::report::failure::failure;
+use headroom::report::hosts::{load, vcpus_per_core};
+use headroom::report::predicted;
+use headroom::report::words::exact_memory;
 use headroom::survival::{FailureOutcome, VmOutcome};
-use headroom::units::count;
+use headroom::units::{Memory, Percent, count};
 use serde::{Deserialize, Serialize};
 
+use super::failure::{Finding, Simulation};
+use super::load::{BarState, LoadChart, Loads, shared_domain, whole_gib};
 use crate::kit::Shared;
 
-/// What each host carries.
+const BY_RESERVATION: &str =
+    "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
+
+/// The load of each host.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Hosts {
-    /// What to see in the bars.
+    /// The fullest host.
     pub caption: String,
-    /// The labels of the common scale.
-    pub scale: Row,
-    /// A bar for each host, in the order of the plan.
-    pub bars: Vec<HostBar>,
-    /// What the tones of the bars mean.
-    pub legend: Vec<(Tone, String)>,
-    /// VMs without a host, by name, and their memory; `None`: there is none.
-    pub without_host: Option<(String, String)>,
-    /// The bars as a table.
+    /// Why usable and installed memory differ, and the vCPUs per core.
+    pub footnote: String,
+    pub chart: Shared<LoadChart>,
+    /// The exact values.
     pub table: Shared<Table>,
 }
 
-/// The bar of a host.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct HostBar {
-    /// Whether the host serves.
-    pub state: BarState,
-    /// The drawing of the bar, with the name and the figure beside it.
-    pub row: Row,
-    /// Everything about the host, in a line.
-    pub label: String,
-    /// How much of the room for VMs is taken; 1: all.
-    pub share: f64,
-}
-
-/// Whether a host serves.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum BarState {
-    /// The host runs VMs.
-    Serving,
-    /// The host failed: its VMs are shown where they were.
-    Failed,
-    /// The host is not in service.
-    Maintenance,
-}
-
-/// What becomes of VMs when hosts fail.
+/// A placement with the failures that the user has selected.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Simulated {
-    /// What each host carries then.
+    /// The loads after the best restart plan.
     pub hosts: Shared<Hosts>,
-    /// What becomes of the VMs; `None`: no host fails.
+    /// `None`: no host fails.
     pub fallout: Option<Fallout>,
 }
 
-/// What becomes of the VMs of hosts that fail.
+/// What happens to the VMs of the failed hosts.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Fallout {
-    /// In sentences.
-    pub text: FailureText,
-    /// Where each VM restarts; no rows: nothing does.
-    pub restarts: Shared<Table>,
-    /// What the platform's scheduler does. `None`: it restarts nothing.
-    pub predicted: Option<(PredictedText, Shared<Table>)>,
+    /// The failure, such as "h1 and h2 fail".
+    pub clause: String,
+    pub is_beyond_target: bool,
+    /// The best restart plan.
+    pub fit: Restarts,
+    /// What the platform's scheduler does.
+    pub scheduler: Restarts,
+    /// The loads after the scheduler's restarts, on the scale of [`Simulated::hosts`].
+    pub scheduler_chart: Shared<LoadChart>,
+}
+
+/// One way to restart the VMs.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Restarts {
+    pub finding: Finding,
+    /// The result and its reason, in sentences.
+    pub detail: String,
+    /// The new host of each VM.
+    pub table: Option<Shared<Table>>,
 }
 
 impl Hosts {
-    /// What each host carries in a placement, before or after a failure.
-    pub(super) fn of(
-        plan: &Plan,
-        policy: &PolicyInForce,
-        answers: &Answers,
-        placement: &Placement,
-        outcome: Option<&FailureOutcome>,
-    ) -> Hosts {
-        let chart = hosts(plan, policy, answers, placement, outcome);
-        let table = table(&answers.cluster, &chart);
-        let mut rows = chart.drawing.rows.into_iter();
-        let scale = rows.next().unwrap_or_default();
-        let bars = chart.bars.iter().zip(rows).map(|(bar, row)| HostBar {
-            state: match bar.state {
-                hosts::BarState::Serving => BarState::Serving,
-                hosts::BarState::Failed => BarState::Failed,
-                hosts::BarState::Maintenance => BarState::Maintenance,
-            },
-            row,
-            label: label(&answers.cluster, bar),
-            share: bar.used.kib() as f64 / bar.room.kib().max(1) as f64,
-        });
-        // What is below keeps its place when a host fails.
-        let vcpus = vcpus_per_core(plan, &answers.cluster);
-        let vcpus = vcpus.map(|text| match outcome {
-            None => text,
-            Some(_) => format!("With the proposed placement: {text}"),
-        });
-        let sentences = [chart.drawing.caption].into_iter().chain(vcpus);
+    /// The loads without any failure.
+    pub(super) fn new(plan: &Plan, answers: &Answers, placement: &Placement) -> Hosts {
+        let loads = Loads::before(&answers.cluster, placement);
+        Hosts::with_chart(
+            plan,
+            &answers.cluster,
+            &loads,
+            LoadChart::new(answers, placement),
+        )
+    }
+
+    fn with_chart(plan: &Plan, cluster: &Cluster, loads: &Loads, chart: LoadChart) -> Hosts {
+        let vcpus = vcpus_per_core(plan, cluster).unwrap_or_default();
         Hosts {
-            bars: bars.collect(),
-            caption: sentences.collect::<Vec<String>>().join(" "),
-            scale,
-            legend: chart.drawing.legend,
-            without_host: without_host(&answers.cluster, placement, outcome),
-            table: Shared::new(table),
+            caption: fullest_host(cluster, loads),
+            footnote: format!("{} {vcpus}", host_reserve(plan, cluster)),
+            chart: Shared::new(chart),
+            table: Shared::new(table(plan, cluster, loads)),
         }
     }
 }
 
-/// The VMs that run nowhere: those that find no room after a failure, or none before any.
-fn without_host(
-    cluster: &Cluster,
-    placement: &Placement,
-    outcome: Option<&FailureOutcome>,
-) -> Option<(String, String)> {
-    let (vms, memory): (Vec<VmIndex>, i64) = match outcome {
-        // Nothing restarts in a cluster that stops.
-        Some(outcome) => {
-            let vms = outcome.vms(VmOutcome::FindsNoRoom).collect();
-            (vms, left_over_memory(cluster, outcome))
-        }
-        None => {
-            let units = cluster.unit_indices();
-            let units = units.filter(|unit| placement.host_of(*unit).is_none());
-            let units: Vec<UnitIndex> = units.collect();
-            let needs = |unit: &UnitIndex| cluster.kind_of(*unit).running.demand[Dimension::Memory];
-            let vms = units.iter().flat_map(|unit| &cluster.unit(*unit).vms);
-            (vms.copied().collect(), units.iter().map(needs).sum())
-        }
+/// "The fullest host is h3, at 79%."
+pub(super) fn fullest_host(cluster: &Cluster, loads: &Loads) -> String {
+    let percent = |host: &HostIndex| {
+        let usable = cluster.host(*host).capacity[Dimension::Memory].max(1);
+        (loads.hosts[*host].used(Dimension::Memory) as f64 / usable as f64 * 100.0).round() as i64
     };
-    let names: Vec<String> = vms.iter().map(|vm| cluster.vm_name(*vm)).collect();
-    (!names.is_empty()).then(|| (list(&names, 12), words::memory(memory)))
+    let serving = cluster
+        .host_indices()
+        .filter(|host| loads.state(*host) == BarState::Serving);
+    let Some(host) = serving.min_by_key(|host| -percent(host)) else {
+        return "No host runs any VM.".to_owned();
+    };
+    let name = cluster.host_name(host);
+    let name = name.strip_suffix(&shared_domain(cluster)).unwrap_or(&name);
+    format!("The fullest host is {name}, at {}%.", percent(&host))
 }
 
-fn table(cluster: &Cluster, chart: &HostChart) -> Table {
-    let rows = chart.bars.iter().map(|bar| {
-        let state = match bar.state {
-            hosts::BarState::Serving => "in service",
-            hosts::BarState::Failed => "failed",
-            hosts::BarState::Maintenance => "not in service",
+/// Why usable and installed memory differ.
+pub(super) fn host_reserve(plan: &Plan, cluster: &Cluster) -> String {
+    let mut sizes = cluster.hosts_in_service().map(|host| {
+        let host = cluster.host(host);
+        (
+            plan.hosts[host.group].memory.kib() as i64,
+            host.capacity[Dimension::Memory],
+        )
+    });
+    let size = sizes
+        .next()
+        .filter(|first| sizes.all(|other| other == *first));
+    let is_overcommitted = plan
+        .policy
+        .memory_overcommit
+        .is_some_and(|share| share > Percent::HUNDRED);
+    match size {
+        _ if is_overcommitted => "Usable memory includes the permitted overcommit.".to_owned(),
+        Some((installed, usable)) => {
+            let rounded = Memory::from_kib(usable.max(0) as u64).gib().floor() as u64;
+            let reserve = installed - Memory::from_gib(rounded).kib() as i64;
+            format!(
+                "Each host reserves {} of its {} GiB.",
+                whole_gib(reserve),
+                whole_gib(installed)
+            )
+        }
+        None => "Usable memory excludes each host's reserve.".to_owned(),
+    }
+}
+
+fn table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table {
+    let rows = cluster.host_indices().map(|index| {
+        let (host, here) = (cluster.host(index), &loads.hosts[index]);
+        let installed = plan.hosts[host.group].memory;
+        let usable = Memory::from_kib(host.capacity[Dimension::Memory].max(0) as u64);
+        let (state, reserve) = match loads.state(index) {
+            BarState::Serving => ("in service", true),
+            BarState::Failed => ("failed", true),
+            BarState::Stopped => ("VMs stop", true),
+            BarState::Maintenance => ("not in service", false),
         };
         let mut cells = vec![
-            cluster.host_name(bar.host),
+            cluster.host_name(index),
             state.to_owned(),
-            count(bar.vms),
-            count(bar.arriving),
-            words::exact_memory(bar.installed),
-            words::exact_memory(bar.installed.minus(bar.room)),
+            count(here.vms),
+            count(here.restarted_vms),
+            exact_memory(installed),
+            if reserve {
+                exact_memory(installed.minus(usable))
+            } else {
+                "–".to_owned()
+            },
         ];
-        let loads = bar.load.iter();
-        cells.extend(loads.map(|(of, need, room)| load(*of, *need, *room)));
+        let limited = cluster.dimensions.iter();
+        cells.extend(limited.map(|of| load(*of, here.used(*of), host.capacity[*of])));
         cells
     });
     let heads = [
@@ -185,52 +184,126 @@ fn table(cluster: &Cluster, chart: &HostChart) -> Table {
 }
 
 impl Simulated {
-    /// What becomes of VMs that live as this placement says.
-    pub fn of(
-        plan: &Plan,
-        policy: &PolicyInForce,
-        answers: &Answers,
-        placement: &Placement,
-        outcome: Option<&FailureOutcome>,
-    ) -> Simulated {
+    /// Fails these hosts simultaneously.
+    pub fn new(simulation: &Simulation, failed: &[HostIndex]) -> Simulated {
+        let Simulation {
+            plan,
+            answers,
+            placement,
+            ..
+        } = *simulation;
+        if failed.is_empty() {
+            return Simulated {
+                hosts: Shared::new(Hosts::new(plan, answers, placement)),
+                fallout: None,
+            };
+        }
+        let outcome = simulation.outcome(failed);
+        let fitting = simulation.fitting_loads(&outcome);
+        let (scheduler, scheduled) = scheduler(simulation, &outcome);
+        let scale = fitting.scale().max(scheduled.scale());
         Simulated {
-            hosts: Shared::new(Hosts::of(plan, policy, answers, placement, outcome)),
-            fallout: outcome.map(|outcome| Fallout::of(answers, placement, outcome)),
-        }
-    }
-}
-
-impl Fallout {
-    fn of(answers: &Answers, placement: &Placement, outcome: &FailureOutcome) -> Fallout {
-        let cluster = &answers.cluster;
-        Fallout {
-            predicted: answers.predict(placement, outcome).and_then(|prediction| {
-                let text = predicted::predicted(answers, &prediction)?;
-                Some((text, Shared::new(predicted::table(cluster, &prediction))))
+            hosts: Shared::new(Hosts::with_chart(
+                plan,
+                &answers.cluster,
+                &fitting,
+                fitting.chart(scale),
+            )),
+            fallout: Some(Fallout {
+                clause: simulation.clause(failed),
+                is_beyond_target: simulation.is_beyond_target(failed),
+                fit: fit(simulation, &outcome),
+                scheduler,
+                scheduler_chart: Shared::new(scheduled.chart(scale)),
             }),
-            text: failure(cluster, placement, outcome),
-            restarts: Shared::new(restarts(cluster, outcome)),
         }
     }
 }
 
-/// Where each VM restarts, and which others move to make room.
-fn restarts(cluster: &Cluster, outcome: &FailureOutcome) -> Table {
-    let restart = |(vm, host)| vec![cluster.vm_name(vm), cluster.host_name(host)];
-    let mut rows: Vec<Vec<String>> = outcome.restarted().map(restart).collect();
-    let number = rows.len() as u64;
-    rows.extend(outcome.moved().map(|(vm, host)| {
-        let to = format!("moves to {}", cluster.host_name(host));
-        vec![cluster.vm_name(vm), to]
-    }));
-    let shed = outcome.shed_vms();
-    let down = |vm: &VmIndex, what: &str| vec![cluster.vm_name(*vm), what.to_owned()];
-    rows.extend(shed.stay_down.iter().map(|vm| down(vm, "stays down")));
-    rows.extend(shed.shut_down.iter().map(|vm| down(vm, "is shut down")));
-    let caption = match number {
-        0 => "Affected VMs".to_owned(),
-        1 => "Where the VM restarts".to_owned(),
-        _ => format!("Where each of {} restarts", vms(number)),
+fn fit(simulation: &Simulation, outcome: &FailureOutcome) -> Restarts {
+    let cluster = simulation.cluster();
+    let text = failure(cluster, simulation.placement, outcome);
+    let manual = simulation
+        .is_ha_off()
+        .then(|| "This needs HA, or a manual start.".to_owned());
+    let sentences = [
+        Some(text.sentence),
+        text.why,
+        text.room_made,
+        text.not_restarted,
+        manual,
+    ];
+    let sentences: Vec<String> = sentences.into_iter().flatten().collect();
+    let down = outcome.vms(VmOutcome::FindsNoRoom).count() as u64;
+    let table = restarts(cluster, outcome);
+    Restarts {
+        finding: simulation.fit(outcome.standing, outcome.verdict, down),
+        detail: simulation.shorten(&sentences.join(" ")),
+        table: (!table.rows.is_empty()).then(|| Shared::new(table)),
+    }
+}
+
+fn scheduler<'a>(simulation: &Simulation<'a>, outcome: &FailureOutcome) -> (Restarts, Loads<'a>) {
+    let answers = simulation.answers;
+    if outcome.stops() || simulation.is_ha_off() {
+        let detail = if outcome.stops() {
+            "A cluster that has stopped restarts nothing."
+        } else {
+            "HA does not protect these VMs, so they stay down until they are started manually."
+        };
+        let restarts = Restarts {
+            finding: simulation.scheduled(outcome.standing, outcome.verdict, None),
+            detail: detail.to_owned(),
+            table: None,
+        };
+        return (restarts, simulation.loads_without_restarts(outcome));
+    }
+    let prediction = simulation.prediction(&outcome.failed);
+    let text = predicted::predicted(answers, &prediction);
+    let table = text
+        .as_ref()
+        .map(|_| Shared::new(predicted::table(&answers.cluster, &prediction)));
+    let mut detail = text.map_or_else(
+        || "The scheduler has no VM to restart.".to_owned(),
+        |text| text.sentence,
+    );
+    if answers.simulator.admits_by_reservation {
+        detail = format!("{detail} {BY_RESERVATION}");
+    }
+    let restarts = Restarts {
+        finding: simulation.scheduled(outcome.standing, outcome.verdict, Some(&prediction)),
+        detail: simulation.shorten(&detail),
+        table,
     };
+    (restarts, simulation.scheduled_loads(&prediction))
+}
+
+/// Where each VM restarts, and which others move to free capacity.
+fn restarts(cluster: &Cluster, outcome: &FailureOutcome) -> Table {
+    let row = |vm: VmIndex, result: String| vec![cluster.vm_name(vm), result];
+    let mut rows: Vec<Vec<String>> = Vec::new();
+    rows.extend(
+        outcome
+            .vms(VmOutcome::FindsNoRoom)
+            .map(|vm| row(vm, "no host".to_owned())),
+    );
+    rows.extend(
+        outcome
+            .restarted()
+            .map(|(vm, host)| row(vm, cluster.host_name(host))),
+    );
+    let moved = outcome.moved();
+    rows.extend(moved.map(|(vm, host)| row(vm, format!("moves to {}", cluster.host_name(host)))));
+    rows.extend(
+        outcome
+            .vms(VmOutcome::StaysDown)
+            .map(|vm| row(vm, "stays down".to_owned())),
+    );
+    rows.extend(
+        outcome
+            .vms(VmOutcome::ShutDown)
+            .map(|vm| row(vm, "is shut down".to_owned())),
+    );
+    let caption = format!("Restart plan for {}", vms(rows.len() as u64));
     Table::new(caption, ["VM", "Restarts on"], rows)
 }

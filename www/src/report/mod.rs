@@ -6,7 +6,9 @@
 //! | Module | Content |
 //! |---|---|
 //! | [`change`], [`fixes`] | A proposed change, and the ranked fixes |
-//! | [`hosts`] | Host load and simulated failures |
+//! | [`load`], [`hosts`] | Host load and simulated failures |
+//! | [`failure`], [`scenarios`], [`worst_failure`] | What fits after a failure, and what the scheduler does |
+//! | [`outage`] | Recovery times and yearly downtime |
 //! | [`key_figures`] | The figures of the overview's cards |
 //! | [`short_names`] | Host names without their shared domain |
 //! | [`times`] | VM downtime |
@@ -14,12 +16,17 @@
 
 pub mod change;
 pub mod fixes;
+mod failure;
 mod hosts;
+pub mod load;
+mod outage;
+mod scenarios;
 pub mod key_figures;
 pub mod migration;
 pub mod short_names;
 mod times;
 pub mod topic;
+mod worst_failure;
 
 use headroom::assess::{Answers, Basis};
 use headroom::base::problem::{Problem, Severity};
@@ -43,8 +50,13 @@ use serde::{Deserialize, Serialize};
 use crate::ask::desk::Known;
 use crate::kit::Shared;
 
+pub use failure::{Finding, Simulation};
 pub use headroom::report::input::InputPlace;
-pub use hosts::{BarState, Fallout, HostBar, Hosts, Simulated};
+pub use hosts::{Fallout, Hosts, Restarts, Simulated};
+pub use load::{BarState, LoadBar, LoadChart, Segment};
+pub use outage::{Estimate, Outage};
+pub use scenarios::{Scenario, Scenarios};
+pub use worst_failure::{Remark, WorstFailure};
 
 /// Everything that the page shows of a plan at once.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
@@ -194,7 +206,7 @@ impl Answered {
             refutation: refuted,
             basis: basis(cluster, answers.basis),
             offer: offer(answers),
-            hosts: Shared::new(Hosts::of(plan, policy, answers, &answers.placement, None)),
+            hosts: Shared::new(Hosts::new(plan, answers, &answers.placement)),
             times: Shared::new(times::in_short(plan, &answers.migration)),
         }
     }

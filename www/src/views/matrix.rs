@@ -4,46 +4,51 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use headroom::base::Status;
+use headroom::base::words::capitalised;
 use headroom::model::Plan;
 use headroom::report::pairs::{MAX_HOSTS, Matrix};
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
 
+use super::failure::failure_link;
 use super::topic::SILENCE;
 use crate::ask::pairs::Pairs;
 use crate::browser::worker::{Alone, ask_each};
 use crate::kit::answer::{Details, Piece};
-use crate::kit::chart::{legend, part_of};
+use crate::kit::chart::part_of;
 use crate::kit::how::About;
 use crate::kit::names::Alike;
-use crate::kit::{FAILURE, Shared, icon, section, sends};
+use crate::kit::{Card, FAILURE, Shared, icon};
 use crate::state::Action;
 
-/// The worst losses that are listed.
-const WORST: usize = 10;
+/// The most failures in the list of worst cases.
+const MAX_LISTED: usize = 4;
 
 const CALCULATING: &str = "Calculating…";
 const TOO_MANY: &str =
     "There are too many pairs of hosts to check each one. See the table below for a summary.";
 
-/// Hosts, and letters of their names, that there is room for in the matrix.
-const MAX_NAMED: usize = 16;
-const LONGEST_NAME: usize = 6;
+/// The most names along each side of the matrix.
+const MAX_LABELS: usize = 16;
+/// Names longer than this lose their common prefix and suffix.
+const SHORT_NAME: usize = 8;
 
-/// What losses can do.
+/// The state around the matrix.
 #[derive(Properties, PartialEq)]
-pub struct LossesProps {
-    /// What a user does.
+pub struct MatrixProps {
     pub dispatch: Callback<Action>,
-    /// The hosts that a user fails, the first being 1.
+    /// The numbers of the hosts whose failure is simulated, from 1.
     pub failed: Vec<u32>,
+    pub are_pairs_beyond_target: bool,
+    /// The result of the simulated failure.
+    pub note: Html,
 }
 
-/// The matrix with the worst losses beside it.
+/// The matrix and the list of its worst cases.
 #[component]
-pub fn Losses(props: &LossesProps) -> Html {
+pub fn PairMatrix(props: &MatrixProps) -> Html {
     let about = use_context::<About>();
-    // The matrix, or what is said in its place.
+    // The matrix, or the message that replaces it.
     let matrix = use_state(|| Err(CALCULATING));
     {
         let matrix = matrix.setter();
@@ -60,69 +65,100 @@ pub fn Losses(props: &LossesProps) -> Html {
             move || drop(pool)
         });
     }
-    let title = "Single and double host failures";
-    let shown = match &*matrix {
-        Ok(matrix) => matrix.clone(),
-        Err(said) => {
+    let body = match &*matrix {
+        Err(message) => {
             let class = classes!(
                 "state",
                 "soft",
-                (*said == CALCULATING).then_some("is-awaited")
+                (*message == CALCULATING).then_some("is-awaited")
             );
-            let said = html! { <p {class} role="status">{ *said }</p> };
-            return section("losses", title, said, Html::default());
+            html! { <p {class} role="status">{ *message }</p> }
         }
+        Ok(matrix) => match &matrix.already {
+            Some(problem) => html! { <p>{ problem }</p> },
+            None => html! {
+                <div class="losses">
+                    <Picture matrix={matrix.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()} />
+                    { worst_cases(matrix, &props.dispatch) }
+                </div>
+            },
+        },
     };
-    if let Some(already) = &shown.already {
-        return section(
-            "losses",
-            title,
-            Html::default(),
-            html! { <p>{ already }</p> },
-        );
+    let table = matrix
+        .as_ref()
+        .ok()
+        .filter(|matrix| matrix.already.is_none());
+    let subtitle = if props.are_pairs_beyond_target {
+        "The diagonal shows single hosts. The other cells show pairs, which are beyond the target."
+    } else {
+        "The diagonal shows single hosts. The other cells show pairs."
+    };
+    html! {
+        <Card id="losses" title="Single and double host failures" {subtitle}>
+            { body }
+            if *matrix != Err(CALCULATING) {
+                <div key={format!("{:?}", props.failed)}>
+                    { for table.map(|matrix| html! { <MatrixTable matrix={matrix.clone()} /> }) }
+                    { props.note.clone() }
+                </div>
+            }
+        </Card>
     }
+}
+
+fn worst_cases(matrix: &Matrix, dispatch: &Callback<Action>) -> Html {
+    let alike = short_names(matrix);
     let item = |(one, other): (usize, usize)| {
-        let loss = shown.loss(one, other)?;
-        let fail = Action::FailOnly(numbers(&shown, one, other));
+        let loss = matrix.loss(one, other)?;
+        let names = html! { names(matrix, alike, one, other) };
         Some(html! {
-            <li>
-                <button type="button" class="plain" onclick={sends(&props.dispatch, fail)}>{ shown.names(one, other) }</button>
-                { ": " }{ &loss.sentence }
-            </li>
+            <li>{ failure_link(dispatch, &numbers(matrix, one, other), names) }<small>{ capitalised(&loss.sentence) }</small></li>
         })
     };
-    let worst = shown.worst(WORST);
-    section(
-        "losses",
-        title,
-        Html::default(),
-        html! {
-            <div class="losses">
-                <Picture matrix={shown.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()} />
-                <div>
-                    if worst.is_empty() {
-                        <p>{ "Every VM restarts after any one or two hosts fail." }</p>
-                    } else {
-                        <p>{ "Worst cases (click to simulate):" }</p>
-                        <ol>{ for worst.into_iter().filter_map(item) }</ol>
-                    }
-                    <EveryLoss matrix={shown.clone()} />
-                </div>
-            </div>
-        },
+    let worst = matrix.worst(MAX_LISTED);
+    let all_pass = matrix
+        .rows
+        .iter()
+        .flatten()
+        .all(|loss| loss.status == Status::Ok);
+    html! {
+        <div>
+            if all_pass {
+                <p>{ "All VMs can restart after any one or two hosts fail." }</p>
+            } else if !worst.is_empty() {
+                <h3>{ "Worst cases" }</h3>
+                <ol class="matrix-worst">{ for worst.into_iter().filter_map(item) }</ol>
+            }
+        </div>
+    }
+}
+
+fn short_names(matrix: &Matrix) -> Alike<'_> {
+    Alike::of(
+        matrix.hosts.iter().map(|(name, _)| name.as_str()),
+        SHORT_NAME,
     )
 }
 
-/// The table behind the matrix.
+/// The short names of the hosts of a cell, such as "hv10 + hv11".
+fn names(matrix: &Matrix, alike: Alike<'_>, one: usize, other: usize) -> String {
+    let hosts = matrix.lost(one, other).into_iter();
+    hosts
+        .map(|(name, _)| alike.without_domain(name))
+        .collect::<Vec<_>>()
+        .join(" + ")
+}
+
+/// The matrix as a table.
 #[component]
-fn EveryLoss(props: &CellsProps) -> Html {
+fn MatrixTable(props: &CellsProps) -> Html {
     let table = use_memo(props.matrix.clone(), |matrix| {
         Shared::new(vec![Piece::Table(Shared::new(matrix.table()))])
     });
     html! { <Details summary="All failures as a table" inside={(*table).clone()} /> }
 }
 
-/// Has several workers answer, and puts what they say together.
+/// Divides the rows among several workers and merges their results.
 fn ask_all(
     plan: &Rc<Plan>,
     matrix: UseStateSetter<Result<Shared<Matrix>, &'static str>>,
@@ -152,7 +188,6 @@ fn numbers(matrix: &Matrix, one: usize, other: usize) -> Vec<u32> {
     hosts.map(|(_, number)| *number).collect()
 }
 
-/// What the picture shows.
 #[derive(Properties, PartialEq)]
 struct PictureProps {
     matrix: Shared<Matrix>,
@@ -160,14 +195,14 @@ struct PictureProps {
     dispatch: Callback<Action>,
 }
 
-/// The matrix, with a place that is pointed at: by mouse, or with the arrow keys.
+/// The matrix with a cursor, which the pointer and the arrow keys move.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
     let matrix = &props.matrix;
     let place = use_node_ref();
     let pointed = use_state(|| (0_usize, 0_usize));
     {
-        // What is simulated is what is read first.
+        // The cursor follows the simulated failure.
         let row_of = |number: &u32| matrix.hosts.iter().position(|(_, own)| own == number);
         let rows: Vec<usize> = props.failed.iter().filter_map(row_of).collect();
         let pointed = pointed.clone();
@@ -216,89 +251,91 @@ fn Picture(props: &PictureProps) -> Html {
         })
     };
     let loss = matrix.loss(row, column);
-    let told = loss.map_or_else(String::new, |loss| {
-        format!("{}: {}", matrix.names(row, column), loss.sentence)
+    let alike = short_names(matrix);
+    let description = loss.map_or_else(String::new, |loss| {
+        format!("{}: {}", names(matrix, alike, row, column), loss.sentence)
     });
+    let step = size.div_ceil(MAX_LABELS).max(1);
+    let labels = |class: &'static str| {
+        let label = |(at, (name, _)): (usize, &(String, u32))| {
+            html! { <li>if at % step == 0 { <span>{ alike.rest(name).to_owned() }</span> }</li> }
+        };
+        html! { <ul {class} aria-hidden="true">{ for matrix.hosts.iter().enumerate().map(label) }</ul> }
+    };
+    let has = |status| {
+        matrix
+            .rows
+            .iter()
+            .flatten()
+            .any(|loss| loss.status == status)
+    };
     html! {
         <div>
-            <p class="soft">
-                { "The diagonal shows single hosts, and other cells show pairs. Point at a cell \
-                   for its result." }
-                if !matrix.places.is_empty() {
-                    { " Frames mark fault domains or sites." }
-                }
+            <div class={classes!("matrix-frame", (size <= 6).then_some("is-small"))}>
+                { labels("matrix-columns") }
+                { labels("matrix-rows") }
+                <svg ref={place} class="matrix" viewBox={format!("0 0 {size} {size}")} tabindex="0" role="application"
+                    aria-label="Single and double host failures. Select with the arrow keys, and press Enter to simulate."
+                    aria-describedby="loss" {onmousemove} {onkeydown} onclick={move |_: MouseEvent| fail()}>
+                    <Cells matrix={matrix.clone()} />
+                    { for matrix.places.iter().map(|place| {
+                        let (from, size) = (place.start.to_string(), place.len().to_string());
+                        html! { <rect class="matrix-domain" x={from.clone()} y={from} width={size.clone()} height={size} /> }
+                    }) }
+                    <rect key={format!("{row} {column}")} class="matrix-cursor" x={column.to_string()} y={row.to_string()} width="1" height="1" />
+                </svg>
+            </div>
+            <div class="load-legend">
+                <ul aria-label="Legend">
+                    <li class="is-survived">{ "Survived" }</li>
+                    if has(Status::Unknown) { <li class="is-undecided">{ "Undecided" }</li> }
+                    <li class="is-over">{ "Fails" }</li>
+                    if !matrix.places.is_empty() { <li class="is-domain">{ "Fault domain or site" }</li> }
+                </ul>
+            </div>
+            <p class="readout matrix-readout" id="loss" aria-live="polite">
+                { for loss.map(|loss| icon(loss.status)) }{ " " }{ description }
             </p>
-            <svg ref={place} class="chart matrix" viewBox={format!("0 0 {size} {size}")} tabindex="0" role="application"
-                aria-label="Single and double host failures. Select with the arrow keys, and press \
-                        Enter to simulate." aria-describedby="loss"
-                {onmousemove} {onkeydown} onclick={move |_: MouseEvent| fail()}>
-                <Cells matrix={matrix.clone()} />
-                { for matrix.places.iter().map(|place| {
-                    let (from, size) = (place.start.to_string(), place.len().to_string());
-                    html! { <rect class="place" x={from.clone()} y={from} width={size.clone()} height={size} /> }
-                }) }
-                <rect key={format!("{row} {column}")} class="cursor" x={column.to_string()} y={row.to_string()} width="1" height="1" />
-            </svg>
-            <p class="readout" id="loss" aria-live="polite">
-                { for loss.map(|loss| icon(loss.status)) }{ " " }{ told }
-            </p>
-            { legend(&Matrix::legend()) }
         </div>
     }
 }
 
-/// What is in the cells.
 #[derive(Properties, PartialEq)]
 struct CellsProps {
     matrix: Shared<Matrix>,
 }
 
-/// Every cell: drawn once, wherever one points.
+/// The cells. As a component of their own, they are not redrawn when the cursor moves.
 #[component]
 fn Cells(props: &CellsProps) -> Html {
-    let matrix = &props.matrix;
-    let finite = matrix.rows.iter().flatten().map(|loss| loss.missing);
-    let most = finite
-        .filter(|missing| *missing < i64::MAX)
-        .max()
-        .unwrap_or(1)
-        .max(1);
-    let cell = |row: usize, column: usize| {
-        let loss = matrix.loss(row, column)?;
-        let (class, depth) = match loss.status {
-            Status::Ok => ("good", 0.25),
-            Status::Unknown | Status::Tight => ("unproved", 0.7),
-            Status::Broken => (
-                "lost",
-                0.4 + 0.6 * (loss.missing.min(most) as f64 / most as f64),
-            ),
-        };
-        Some(html! {
-            <rect {class} x={format!("{:.2}", column as f64 + 0.05)} y={format!("{:.2}", row as f64 + 0.05)}
-                width="0.9" height="0.9" fill-opacity={format!("{depth:.2}")} />
-        })
+    let (matrix, size) = (&props.matrix, props.matrix.hosts.len());
+    // Each result is one path, because a large matrix has thousands of cells.
+    let path = |class: &'static str, is_included: &dyn Fn(usize, usize) -> bool, shape: &str| {
+        let cells = (0..size).flat_map(|row| (0..size).map(move |column| (row, column)));
+        let included = cells.filter(|(row, column)| is_included(*row, *column));
+        let d: String = included
+            .map(|(row, column)| format!("M{column} {row}{shape}"))
+            .collect();
+        html! { <path {class} {d} /> }
     };
-    let size = matrix.hosts.len();
-    let cells = (0..size).flat_map(|row| (0..size).map(move |column| (row, column)));
-    // Each host by itself is on the diagonal: there its name tells the row and the column.
-    let names = matrix.hosts.iter().map(|(name, _)| name.as_str());
-    let alike = Alike::of(names.clone(), LONGEST_NAME);
-    let names = names.map(|name| alike.rest(name));
-    let has_room = size <= MAX_NAMED
-        && names
-            .clone()
-            .all(|name| name.chars().count() <= LONGEST_NAME);
-    let name = |(at, name): (usize, &str)| {
-        let at = at as f64 + 0.5;
-        html! { <text x={format!("{at}")} y={format!("{:.2}", at + 0.1)}>{ name.to_owned() }</text> }
+    let is = |status| {
+        move |row, column| {
+            matrix
+                .loss(row, column)
+                .is_some_and(|loss| loss.status == status)
+        }
     };
+    const SQUARE: &str = "m.06 .06h.88v.88h-.88z";
     html! {
         <g>
-            // Those of all charts, in cells instead of pixels.
-            <pattern id="hatch-lost" href="#hatch-bad" patternTransform="scale(.04)" />
-            <pattern id="hatch-unproved" href="#hatch-open" patternTransform="scale(.04)" />
-            { for cells.filter_map(|(row, column)| cell(row, column)) }
-            { for names.enumerate().filter(|_| has_room).map(name) }
+            { path("matrix-survived", &is(Status::Ok), SQUARE) }
+            { path("matrix-undecided", &is(Status::Unknown), SQUARE) }
+            { path("matrix-failed", &is(Status::Broken), SQUARE) }
+            { path("matrix-single", &|row, column| row == column, SQUARE) }
+            if size <= MAX_LABELS {
+                { path("matrix-check", &is(Status::Ok), "m.36 .51 .1 .1 .18-.2") }
+                { path("matrix-cross", &is(Status::Broken), "m.38 .38 .24 .24m0-.24-.24 .24") }
+            }
         </g>
     }
 }

@@ -1,0 +1,472 @@
+//! The memory of each host, drawn to scale, before or after a failure.
+
+use headroom::assess::Answers;
+use headroom::assess::checks::words::{memory_up, shortfall, vm_names};
+use headroom::base::sorting::sort_by_key;
+use headroom::base::words::{counted, vms};
+use headroom::chart::{FULL, memory_ticks};
+use headroom::cluster::{
+    Cluster, Dimension, HostIndex, Placement, Rooms, Size, UnitIndex, VmIndex,
+};
+use headroom::packing::bounds::{Shortage, nearest_shortage};
+use headroom::report::hosts::load;
+use headroom::units::{Memory, count};
+use serde::{Deserialize, Serialize};
+
+const GIB: i64 = 1 << 20;
+/// The smallest distance between two dividers of VMs, as a share of the scale.
+const MIN_DIVIDER_GAP: f32 = 0.01;
+
+/// A bar for each host on a common scale. Positions and widths are shares of that scale.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct LoadChart {
+    /// The positions and labels of the scale.
+    pub ticks: Vec<(f32, String)>,
+    /// The position and label of the usable memory, if it is equal on all hosts.
+    pub limit: Option<(f32, String)>,
+    /// The header of the value column.
+    pub value_header: String,
+    /// The hosts, in the order of the plan.
+    pub bars: Vec<LoadBar>,
+    /// The VMs without a host that no bar shows.
+    pub unplaced: Option<Segment>,
+    /// The number of hosts that a compact chart leaves out.
+    pub omitted: usize,
+}
+
+/// A part of a bar.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct Segment {
+    pub width: f32,
+    pub label: String,
+}
+
+/// The bar of one host.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct LoadBar {
+    /// The number of the host in the plan, from 1.
+    pub host: u32,
+    pub name: String,
+    pub state: BarState,
+    /// The usable memory.
+    pub limit: f32,
+    /// The VMs that ran here before the failure.
+    pub running: Segment,
+    /// The boundaries between those VMs.
+    pub dividers: Vec<f32>,
+    /// The VMs that restart here or move here.
+    pub restarted: Option<Segment>,
+    /// A VM that fits nowhere, if this host is the closest fit.
+    pub misfit: Option<Segment>,
+    /// The free memory, the shortfall or the state.
+    pub value: String,
+    /// Whether the host exceeds a limit, or would with the misfit.
+    pub is_short: bool,
+    /// The exact load in every dimension.
+    pub description: String,
+}
+
+/// The state of a host.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BarState {
+    Serving,
+    Failed,
+    /// The host works, but the cluster has lost quorum or storage.
+    Stopped,
+    Maintenance,
+}
+
+impl LoadChart {
+    /// The chart of a placement without any failure.
+    pub fn new(answers: &Answers, placement: &Placement) -> LoadChart {
+        let loads = Loads::before(&answers.cluster, placement);
+        let mut chart = loads.chart(loads.scale());
+        let by_host = units_by_host(&answers.cluster, placement);
+        for (bar, units) in chart.bars.iter_mut().zip(by_host) {
+            bar.dividers = dividers(&units, loads.scale());
+        }
+        chart
+    }
+
+    /// Keeps the `most` hosts that explain a result best: a few failed ones, those that are short, and
+    /// the fullest of those that restart VMs.
+    pub fn keep_most_relevant(&mut self, most: usize) {
+        let mut ranked: Vec<&LoadBar> = self.bars.iter().collect();
+        let failed = ranked.iter().filter(|bar| bar.state == BarState::Failed);
+        let shown_failed: Vec<u32> = failed.take(most / 3).map(|bar| bar.host).collect();
+        sort_by_key(&mut ranked, |bar| {
+            let group = match bar.state {
+                _ if shown_failed.contains(&bar.host) || bar.misfit.is_some() => 0,
+                BarState::Failed | BarState::Maintenance => 4,
+                _ if bar.is_short => 1,
+                _ if bar.restarted.is_some() => 2,
+                _ => 3,
+            };
+            (group, ((bar.limit - bar.used()) * 1e6) as i32, bar.host)
+        });
+        let kept: Vec<u32> = ranked.iter().take(most).map(|bar| bar.host).collect();
+        self.omitted = self.bars.len() - kept.len();
+        self.bars.retain(|bar| kept.contains(&bar.host));
+    }
+}
+
+impl LoadBar {
+    /// Where the running and restarted VMs end.
+    pub fn used(&self) -> f32 {
+        self.running.width + self.restarted.as_ref().map_or(0.0, |part| part.width)
+    }
+}
+
+/// What a failure changes in a placement.
+#[derive(Debug, Default)]
+pub struct Changes {
+    pub failed: Vec<HostIndex>,
+    /// Whether the whole cluster stops.
+    pub stops: bool,
+    /// VMs with their new host. `None`: the VM is shut down.
+    pub moves: Vec<(VmIndex, Option<HostIndex>)>,
+    /// VMs that must run and have no host.
+    pub down: Vec<VmIndex>,
+    /// The unit among them to draw on its closest host.
+    pub misfit: Option<UnitIndex>,
+}
+
+/// The demand on one host.
+#[derive(Debug, Clone, Default)]
+pub struct HostLoad {
+    pub running: Size,
+    pub restarted: Size,
+    pub vms: u64,
+    pub restarted_vms: u64,
+}
+
+impl HostLoad {
+    /// The total demand in one dimension.
+    pub fn used(&self, dimension: Dimension) -> i64 {
+        self.running[dimension].saturating_add(self.restarted[dimension])
+    }
+}
+
+/// The demand on all hosts, in exact amounts.
+pub struct Loads<'a> {
+    cluster: &'a Cluster,
+    changes: Changes,
+    pub hosts: Vec<HostLoad>,
+    /// The VMs that are drawn on their closest host, and what they lack there.
+    misfit: Option<(Vec<VmIndex>, Shortage)>,
+}
+
+impl<'a> Loads<'a> {
+    /// The loads without a failure. VMs that the placement leaves out count as down.
+    pub fn before(cluster: &'a Cluster, placement: &Placement) -> Loads<'a> {
+        let units = cluster.unit_indices();
+        let unplaced = units.filter(|unit| placement.host_of(*unit).is_none());
+        let unplaced: Vec<UnitIndex> = unplaced.collect();
+        let down = unplaced.iter().flat_map(|unit| &cluster.unit(*unit).vms);
+        let changes = Changes {
+            down: down.copied().collect(),
+            misfit: unplaced.first().copied(),
+            ..Changes::default()
+        };
+        Loads::after(cluster, placement, changes)
+    }
+
+    /// The loads once these changes have happened.
+    pub fn after(cluster: &'a Cluster, placement: &Placement, changes: Changes) -> Loads<'a> {
+        let home = |vm: VmIndex| placement.host_of(cluster.vms[vm].unit?);
+        let has_failed = |host: &HostIndex| changes.failed.contains(host);
+        let mut targets = vec![None; cluster.vms.len()];
+        for (vm, target) in &changes.moves {
+            targets[*vm] = Some(*target);
+        }
+        let mut hosts = vec![HostLoad::default(); cluster.hosts.len()];
+        let mut rooms =
+            Rooms::empty(cluster, cluster.exclusion_is_hard).after_loss_of(&changes.failed);
+        for ((index, vm), target) in (0..).map(VmIndex).zip(&cluster.vms).zip(targets) {
+            let Some(home) = home(index) else { continue };
+            let is_lost = has_failed(&home);
+            if is_lost || target.is_none() {
+                hosts[home].running += vm.claim.demand;
+                hosts[home].vms += 1;
+            }
+            let mut claim = vm.claim.clone();
+            if let Some(Some(target)) = target {
+                if is_lost {
+                    claim.demand = vm.to_restart;
+                }
+                hosts[target].restarted += claim.demand;
+                hosts[target].restarted_vms += 1;
+            }
+            if let Some(host) = target
+                .unwrap_or(Some(home))
+                .filter(|host| !has_failed(host))
+            {
+                rooms.put(&claim, host, 1);
+            }
+        }
+        let misfit = changes.misfit.and_then(|unit| {
+            let members = cluster.unit(unit).vms.iter().copied();
+            let members: Vec<VmIndex> = members.filter(|vm| changes.down.contains(vm)).collect();
+            let claim = match placement.host_of(unit) {
+                Some(_) => cluster.restarted_claim(cluster.unit(unit).kind),
+                None => &cluster.kind_of(unit).running,
+            };
+            let shortage = nearest_shortage(&rooms, claim)?;
+            (shortage.missing > 0 && !members.is_empty()).then_some((members, shortage))
+        });
+        Loads {
+            cluster,
+            changes,
+            hosts,
+            misfit,
+        }
+    }
+
+    /// What the VM that is drawn on its closest host lacks there.
+    pub fn shortage(&self) -> Option<Shortage> {
+        self.misfit.as_ref().map(|(_, shortage)| *shortage)
+    }
+
+    /// The state of a host.
+    pub fn state(&self, host: HostIndex) -> BarState {
+        if !self.cluster.host(host).in_service {
+            BarState::Maintenance
+        } else if self.changes.failed.contains(&host) {
+            BarState::Failed
+        } else if self.changes.stops {
+            BarState::Stopped
+        } else {
+            BarState::Serving
+        }
+    }
+
+    /// The memory in KiB at which the scale ends.
+    pub fn scale(&self) -> i64 {
+        let end = |host: HostIndex| {
+            let misfit = self.misfit_on(host).map_or(0, |vms| self.memory_of(vms));
+            let used = self.hosts[host].used(Dimension::Memory);
+            self.usable(host).max(used.saturating_add(misfit))
+        };
+        self.cluster.host_indices().map(end).fold(1, i64::max)
+    }
+
+    /// The chart on a scale that ends at `scale` KiB.
+    pub fn chart(&self, scale: i64) -> LoadChart {
+        let cluster = self.cluster;
+        let domain = shared_domain(cluster);
+        let mut limits = cluster.hosts_in_service().map(|host| self.usable(host));
+        let limit = limits
+            .next()
+            .filter(|first| limits.all(|other| other == *first));
+        let ticks = memory_ticks(Memory::from_kib(scale as u64)).into_iter();
+        let ticks = ticks.map(|tick| match tick.label.strip_suffix(" GiB") {
+            Some(number) if tick.at > 0.0 => ((tick.at / FULL) as f32, number.to_owned()),
+            _ => (0.0, tick.label),
+        });
+        let drawn = self.misfit.as_ref().map_or(&[][..], |(vms, _)| vms);
+        let down = self.changes.down.iter().copied();
+        let others: Vec<VmIndex> = down.filter(|vm| !drawn.contains(vm)).collect();
+        let header = if self.changes.failed.is_empty() {
+            "Free"
+        } else {
+            "Free after"
+        };
+        LoadChart {
+            ticks: ticks.collect(),
+            limit: limit.map(|kib| (share(kib, scale), format!("{} usable", whole_gib(kib)))),
+            value_header: header.to_owned(),
+            bars: cluster
+                .host_indices()
+                .map(|host| self.bar(host, &domain, scale))
+                .collect(),
+            unplaced: (!others.is_empty()).then(|| self.segment_of(&others, scale)),
+            omitted: 0,
+        }
+    }
+
+    fn usable(&self, host: HostIndex) -> i64 {
+        self.cluster.host(host).capacity[Dimension::Memory]
+    }
+
+    fn misfit_on(&self, host: HostIndex) -> Option<&[VmIndex]> {
+        let (vms, shortage) = self.misfit.as_ref()?;
+        (shortage.host == host).then_some(vms)
+    }
+
+    fn memory_of(&self, down: &[VmIndex]) -> i64 {
+        let demand = |vm: &VmIndex| {
+            let vm = &self.cluster.vms[*vm];
+            let size = if self.changes.failed.is_empty() {
+                vm.claim.demand
+            } else {
+                vm.to_restart
+            };
+            size[Dimension::Memory]
+        };
+        down.iter().map(demand).fold(0, i64::saturating_add)
+    }
+
+    fn segment_of(&self, down: &[VmIndex], scale: i64) -> Segment {
+        let memory = self.memory_of(down);
+        let name = match down {
+            [_] => vm_names(self.cluster, down),
+            _ => vms(down.len() as u64),
+        };
+        Segment {
+            width: share(memory, scale).min(1.0),
+            label: format!("{name} · {}", memory_up(memory)),
+        }
+    }
+
+    /// The first limit that a host exceeds, and by how much.
+    fn excess(&self, host: HostIndex) -> Option<(Dimension, i64)> {
+        let (load, host) = (&self.hosts[host], self.cluster.host(host));
+        self.cluster.dimensions.iter().find_map(|dimension| {
+            // VMs that already run may use the memory that a start must leave free.
+            let tolerance = match dimension {
+                Dimension::Memory if load.restarted_vms == 0 => host.kept_free_at_start,
+                _ => 0,
+            };
+            let excess = load.used(*dimension) - host.capacity[*dimension] - tolerance;
+            (excess > 0).then_some((*dimension, excess))
+        })
+    }
+
+    fn bar(&self, host: HostIndex, domain: &str, scale: i64) -> LoadBar {
+        let (load, state) = (&self.hosts[host], self.state(host));
+        let (running, restarted) = (
+            load.running[Dimension::Memory],
+            load.restarted[Dimension::Memory],
+        );
+        let name = self.cluster.host_name(host);
+        let name = name.strip_suffix(domain).unwrap_or(&name);
+        let shortage = self.shortage().filter(|shortage| shortage.host == host);
+        let lack = match (shortage, self.excess(host)) {
+            _ if state != BarState::Serving => None,
+            (Some(shortage), _) => Some(format!(
+                "{} short",
+                amount(shortage.dimension, shortage.missing)
+            )),
+            (_, excess) => {
+                excess.map(|(dimension, excess)| format!("{} over", amount(dimension, excess)))
+            }
+        };
+        let value = match state {
+            BarState::Serving => {
+                let free = self.usable(host) - load.used(Dimension::Memory);
+                lack.clone()
+                    .unwrap_or_else(|| format!("{} GiB", whole_gib(free)))
+            }
+            BarState::Failed => "Failed".to_owned(),
+            BarState::Stopped => "VMs stop".to_owned(),
+            BarState::Maintenance => "Not in service".to_owned(),
+        };
+        let label = match state {
+            BarState::Failed => format!("Ran {} · {}", vms(load.vms), memory_up(running)),
+            _ => memory_up(running),
+        };
+        LoadBar {
+            host: host.0 + 1,
+            name: name.to_owned(),
+            state,
+            limit: share(self.usable(host), scale),
+            running: Segment {
+                width: share(running, scale),
+                label,
+            },
+            dividers: Vec::new(),
+            restarted: (load.restarted_vms > 0).then(|| Segment {
+                width: share(restarted, scale),
+                label: format!("+{}", whole_gib(restarted.saturating_add(GIB - 1))),
+            }),
+            misfit: self.misfit_on(host).map(|vms| self.segment_of(vms, scale)),
+            value,
+            is_short: lack.is_some(),
+            description: self.describe(host, name),
+        }
+    }
+
+    fn describe(&self, host: HostIndex, name: &str) -> String {
+        let here = &self.hosts[host];
+        let mut text = match self.state(host) {
+            BarState::Maintenance => return format!("{name}: not in service"),
+            BarState::Failed => return format!("{name}: failed with {}", vms(here.vms)),
+            BarState::Stopped => {
+                return format!("{name}: {}", counted(here.vms, "VM stops", "VMs stop"));
+            }
+            BarState::Serving => format!("{name}: {}", vms(here.vms)),
+        };
+        if here.restarted_vms > 0 {
+            text += &format!(" and {} restarted here", count(here.restarted_vms));
+        }
+        for dimension in &self.cluster.dimensions {
+            let capacity = self.cluster.host(host).capacity[*dimension];
+            text += &format!(", {}", load(*dimension, here.used(*dimension), capacity));
+        }
+        text
+    }
+}
+
+/// The DNS suffix that all hosts share, such as `.example.com`, or an empty string.
+pub fn shared_domain(cluster: &Cluster) -> String {
+    let mut domains = cluster.host_indices().map(|host| {
+        let name = cluster.host_name(host);
+        let domain = name
+            .find('.')
+            .filter(|at| *at > 0)
+            .and_then(|at| name.get(at..));
+        // The rest of an IP address is no domain.
+        let domain = domain.filter(|domain| domain.chars().any(char::is_alphabetic));
+        domain.unwrap_or_default().to_owned()
+    });
+    let first = domains.next();
+    first
+        .filter(|first| domains.all(|other| other == *first))
+        .unwrap_or_default()
+}
+
+/// The units of each host with their memory in KiB, in the order of its bar: the largest first.
+pub fn units_by_host(cluster: &Cluster, placement: &Placement) -> Vec<Vec<(UnitIndex, i64)>> {
+    let mut hosts = vec![Vec::new(); cluster.hosts.len()];
+    for unit in cluster.unit_indices() {
+        if let Some(host) = placement.host_of(unit) {
+            hosts[host].push((
+                unit,
+                cluster.kind_of(unit).running.demand[Dimension::Memory],
+            ));
+        }
+    }
+    for units in &mut hosts {
+        sort_by_key(units, |(unit, memory)| (-memory, *unit));
+    }
+    hosts
+}
+
+fn dividers(units: &[(UnitIndex, i64)], scale: i64) -> Vec<f32> {
+    let widths = units.iter().map(|(_, memory)| share(*memory, scale));
+    let visible = widths.take_while(|width| *width >= MIN_DIVIDER_GAP);
+    let mut end = 0.0;
+    visible
+        .map(|width| {
+            end += width;
+            end
+        })
+        .collect()
+}
+
+fn share(kib: i64, scale: i64) -> f32 {
+    (kib as f64 / scale.max(1) as f64) as f32
+}
+
+/// A number of GiB, rounded down.
+pub fn whole_gib(kib: i64) -> String {
+    count((kib.max(0) / GIB) as u64)
+}
+
+/// An amount that is rounded up, without the name of the resource if it is memory.
+fn amount(dimension: Dimension, amount: i64) -> String {
+    match dimension {
+        Dimension::Memory => memory_up(amount),
+        _ => shortfall(dimension, amount),
+    }
+}

@@ -1,0 +1,152 @@
+//! View data for the outage after a failure and for the yearly downtime.
+
+use headroom::Analysis;
+use headroom::base::words::vms;
+use headroom::chart::Drawing;
+use headroom::migration::GuestFailover;
+use headroom::outage::availability::{Method, Year};
+use headroom::outage::{Timeline, worst};
+use headroom::report::advice::describe;
+use headroom::report::blocks::{Block, TextSection};
+use headroom::report::migration::{rounded_time, time_cell};
+use headroom::settings::ranges::Range;
+use serde::{Deserialize, Serialize};
+
+use super::load::shared_domain;
+
+/// The main estimates, and the charts behind them.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Outage {
+    pub estimates: Vec<Estimate>,
+    /// The restart timeline and the yearly downtime, each with its title.
+    pub sections: Vec<(String, TextSection)>,
+}
+
+/// An estimated time.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Estimate {
+    pub title: String,
+    pub time: String,
+    /// The words after the time.
+    pub unit: String,
+    pub range: String,
+    pub explanation: String,
+}
+
+impl Estimate {
+    fn new(title: &str, range: &Range, unit: &str, explanation: String) -> Estimate {
+        let cell = time_cell(range);
+        Estimate {
+            title: title.to_owned(),
+            time: rounded_time(range.likely),
+            unit: unit.to_owned(),
+            range: if cell.between.is_empty() {
+                String::new()
+            } else {
+                format!("Likely {}", cell.between)
+            },
+            explanation,
+        }
+    }
+}
+
+impl Outage {
+    /// `None`: the plan has errors.
+    pub fn new(analysis: &Analysis) -> Option<Outage> {
+        let cluster = &analysis.answers()?.cluster;
+        let domain = shared_domain(cluster);
+        let mut estimates = Vec::new();
+        let mut timeline = describe(analysis, "outage")?;
+        let mut title = "Host failure".to_owned();
+        if let Some(worst) = worst(analysis.timelines())
+            && let Some([_, median, last]) = worst.answered()
+        {
+            let name = worst.failed_name(cluster).replace(&domain, "");
+            let restarted = vms(worst.restarted().len() as u64);
+            let all = format!("The worst failure is that of {name}, which restarts {restarted}.");
+            let half = "Half of those VMs are back by then.".to_owned();
+            estimates.push(Estimate::new("Last VM to restart", &last, "down", all));
+            estimates.push(Estimate::new("Typical VM", &median, "down", half));
+            title = format!("Recovery by priority if {name} fails");
+            if let Some(Block::Picture(drawing)) = timeline.blocks.first_mut() {
+                round_times(drawing, worst, &GuestFailover::of(analysis.plan()));
+            }
+        }
+        let has_timeline = !estimates.is_empty();
+        let mut sections = vec![(
+            title,
+            summarize(
+                timeline,
+                has_timeline,
+                "Times for each host, and assumptions",
+            ),
+        )];
+        let yearly = analysis.year().and_then(yearly);
+        if let Some(year) = describe(analysis, "year") {
+            let year = summarize(
+                year,
+                yearly.is_some(),
+                "Availability by method, and assumptions",
+            );
+            sections.push(("Yearly downtime per VM".to_owned(), year));
+        }
+        estimates.extend(yearly);
+        Some(Outage {
+            estimates,
+            sections,
+        })
+    }
+}
+
+/// Gives the times of the timeline the precision of the estimates above it.
+fn round_times(drawing: &mut Drawing, worst: &Timeline, guests: &GuestFailover) {
+    let classes = worst.classes();
+    let times = classes
+        .iter()
+        .map(|class| class.last.likely)
+        .chain([guests.total().likely]);
+    let lanes = drawing.rows.iter_mut().filter(|row| !row.name.is_empty());
+    for (row, time) in lanes.zip(times) {
+        row.figure = rounded_time(time);
+    }
+    drawing.caption = format!(
+        "Restarts begin after {}. A guest cluster is shown for comparison.",
+        rounded_time(worst.detection.total())
+    );
+}
+
+/// Live migration if it is possible, or else quick migration.
+fn yearly(year: &Year) -> Option<Estimate> {
+    let methods = [(Method::Live, "live"), (Method::Quick, "quick")];
+    methods.into_iter().find_map(|(method, name)| {
+        let (_, result) = year.methods.iter().find(|(other, _)| *other == method)?;
+        let result = result.as_ref().ok()?;
+        let explanation = format!(
+            "With {name} migration. Host patches and failures cause {} of it.",
+            rounded_time(result.cluster.likely)
+        );
+        Some(Estimate::new(
+            "Average VM per year",
+            &result.downtime(),
+            "down",
+            explanation,
+        ))
+    })
+}
+
+/// Shows the chart and folds everything else. The headline is folded too if an estimate repeats it.
+fn summarize(section: TextSection, has_estimate: bool, summary: &str) -> TextSection {
+    let is_chart = |block: &Block| matches!(block, Block::Picture(_));
+    let (mut blocks, mut folded): (Vec<_>, Vec<_>) = section.blocks.into_iter().partition(is_chart);
+    for block in &mut blocks {
+        if let Block::Picture(drawing) = block {
+            drawing.title.clear();
+        }
+    }
+    let mut headline = section.headline;
+    if has_estimate {
+        folded.insert(0, Block::Note(std::mem::take(&mut headline)));
+    }
+    blocks.push(Block::details(summary, folded));
+    TextSection { headline, blocks }
+}

@@ -1,0 +1,71 @@
+//! The outage after the worst failure, and the yearly downtime.
+
+use headroom::model::CheckKind;
+use headroom::report::blocks::TextSection;
+use yew::prelude::*;
+
+use super::notes::{caveat, simulated_note};
+use super::request::use_reply;
+use crate::ask::failure::EstimateOutage;
+use crate::kit::how::About;
+use crate::kit::{Answer, Card, answer};
+use crate::page::Page;
+use crate::report::Estimate;
+
+/// The view of the outage times.
+pub fn outage(page: Page<'_>) -> Html {
+    let Some(answers) = page.model.answers() else {
+        return page.without_answers();
+    };
+    let checks = [
+        CheckKind::Ha,
+        CheckKind::Capacity,
+        CheckKind::Quorum,
+        CheckKind::Storage,
+        CheckKind::Restart,
+    ];
+    html! {
+        <>
+            { caveat(page, answers, &checks, "These times apply only to VMs that restart.") }
+            <OutageTimes />
+            { simulated_note(page) }
+        </>
+    }
+}
+
+#[component]
+fn OutageTimes() -> Html {
+    let reply = use_reply(EstimateOutage, use_context::<About>(), None);
+    let sections = use_memo(reply.value.clone(), |outage| {
+        let section =
+            |(title, text): &(String, TextSection)| (title.clone(), Answer::from(text.clone()));
+        outage
+            .iter()
+            .flat_map(|outage| &outage.sections)
+            .map(section)
+            .collect::<Vec<_>>()
+    });
+    let Some(outage) = &reply.value else {
+        return reply.state();
+    };
+    let section = |(title, text): &(String, Answer)| html! { <Card title={title.clone()}>{ answer(text) }</Card> };
+    html! {
+        <div class={classes!("stack", "outage", reply.is_working.then_some("is-stale"))}>
+            if !outage.estimates.is_empty() {
+                <div class="cols3">{ for outage.estimates.iter().map(estimate) }</div>
+            }
+            { for sections.iter().map(section) }
+            { reply.state() }
+        </div>
+    }
+}
+
+fn estimate(estimate: &Estimate) -> Html {
+    html! {
+        <Card title={estimate.title.clone()} class="outage-estimate">
+            <p class="hero">{ &estimate.time }{ " " }<span>{ &estimate.unit }</span></p>
+            <p class="caption">{ &estimate.range }</p>
+            <p>{ &estimate.explanation }</p>
+        </Card>
+    }
+}
