@@ -17,7 +17,8 @@ use headroom::survival::{
 use headroom::{CheckState, Summary};
 use serde::{Deserialize, Serialize};
 
-use super::load::{Changes, Loads, shared_domain};
+use super::load::{Changes, Loads};
+use crate::kit::names::without_domain;
 
 /// The result of one failure in a few words. It is never the status of a plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,7 +42,6 @@ pub struct Simulation<'a> {
     /// The results of the verdict. They are empty unless the verdict is about this placement.
     pub levels: &'a [Level],
     pub summary: Summary,
-    domain: String,
 }
 
 impl<'a> Simulation<'a> {
@@ -62,7 +62,6 @@ impl<'a> Simulation<'a> {
                 &[]
             },
             summary: answers.summary_in(levels),
-            domain: shared_domain(&answers.cluster),
         }
     }
 
@@ -80,7 +79,7 @@ impl<'a> Simulation<'a> {
 
     /// A text without the domain that all hosts share.
     pub(super) fn shorten(&self, text: &str) -> String {
-        text.replace(&self.domain, "")
+        without_domain(self.plan, text)
     }
 
     /// A failure as a clause, such as "h1 and h2 fail".

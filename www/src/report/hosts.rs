@@ -14,8 +14,10 @@ use headroom::units::{Memory, Percent, count};
 use serde::{Deserialize, Serialize};
 
 use super::failure::{Finding, Simulation};
-use super::load::{BarState, LoadChart, Loads, shared_domain, whole_gib};
+use super::load::{BarState, LoadChart, Loads, whole_gib};
+use super::short_names;
 use crate::kit::Shared;
+use crate::kit::names::without_domain;
 
 const BY_RESERVATION: &str =
     "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
@@ -73,23 +75,23 @@ impl Hosts {
             plan,
             &answers.cluster,
             &loads,
-            LoadChart::new(answers, placement),
+            LoadChart::new(plan, answers, placement),
         )
     }
 
     fn with_chart(plan: &Plan, cluster: &Cluster, loads: &Loads, chart: LoadChart) -> Hosts {
         let vcpus = vcpus_per_core(plan, cluster).unwrap_or_default();
         Hosts {
-            caption: fullest_host(cluster, loads),
+            caption: fullest_host(plan, cluster, loads),
             footnote: format!("{} {vcpus}", host_reserve(plan, cluster)),
             chart: Shared::new(chart),
-            table: Shared::new(table(plan, cluster, loads)),
+            table: Shared::new(short_names::table(plan, table(plan, cluster, loads))),
         }
     }
 }
 
 /// "The fullest host is h3, at 79%."
-pub(super) fn fullest_host(cluster: &Cluster, loads: &Loads) -> String {
+pub(super) fn fullest_host(plan: &Plan, cluster: &Cluster, loads: &Loads) -> String {
     let percent = |host: &HostIndex| {
         let usable = cluster.host(*host).capacity[Dimension::Memory].max(1);
         (loads.hosts[*host].used(Dimension::Memory) as f64 / usable as f64 * 100.0).round() as i64
@@ -100,8 +102,7 @@ pub(super) fn fullest_host(cluster: &Cluster, loads: &Loads) -> String {
     let Some(host) = serving.min_by_key(|host| -percent(host)) else {
         return "No host runs any VM.".to_owned();
     };
-    let name = cluster.host_name(host);
-    let name = name.strip_suffix(&shared_domain(cluster)).unwrap_or(&name);
+    let name = without_domain(plan, &cluster.host_name(host));
     format!("The fullest host is {name}, at {}%.", percent(&host))
 }
 
@@ -207,14 +208,14 @@ impl Simulated {
                 plan,
                 &answers.cluster,
                 &fitting,
-                fitting.chart(scale),
+                fitting.chart(plan, scale),
             )),
             fallout: Some(Fallout {
                 clause: simulation.clause(failed),
                 is_beyond_target: simulation.is_beyond_target(failed),
                 fit: fit(simulation, &outcome),
                 scheduler,
-                scheduler_chart: Shared::new(scheduled.chart(scale)),
+                scheduler_chart: Shared::new(scheduled.chart(plan, scale)),
             }),
         }
     }
@@ -235,7 +236,7 @@ fn fit(simulation: &Simulation, outcome: &FailureOutcome) -> Restarts {
     ];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
     let down = outcome.vms(VmOutcome::FindsNoRoom).count() as u64;
-    let table = restarts(cluster, outcome);
+    let table = short_names::table(simulation.plan, restarts(cluster, outcome));
     Restarts {
         finding: simulation.fit(outcome.standing, outcome.verdict, down),
         detail: simulation.shorten(&sentences.join(" ")),
@@ -260,9 +261,12 @@ fn scheduler<'a>(simulation: &Simulation<'a>, outcome: &FailureOutcome) -> (Rest
     }
     let prediction = simulation.prediction(&outcome.failed);
     let text = predicted::predicted(answers, &prediction);
-    let table = text
-        .as_ref()
-        .map(|_| Shared::new(predicted::table(&answers.cluster, &prediction)));
+    let table = text.as_ref().map(|_| {
+        Shared::new(short_names::table(
+            simulation.plan,
+            predicted::table(&answers.cluster, &prediction),
+        ))
+    });
     let mut detail = text.map_or_else(
         || "The scheduler has no VM to restart.".to_owned(),
         |text| text.sentence,

@@ -8,10 +8,13 @@ use headroom::chart::{FULL, memory_ticks};
 use headroom::cluster::{
     Cluster, Dimension, HostIndex, Placement, Rooms, Size, UnitIndex, VmIndex,
 };
+use headroom::model::Plan;
 use headroom::packing::bounds::{Shortage, nearest_shortage};
 use headroom::report::hosts::load;
 use headroom::units::{Memory, count};
 use serde::{Deserialize, Serialize};
+
+use crate::kit::names::shared_domain;
 
 const GIB: i64 = 1 << 20;
 /// The smallest distance between two dividers of VMs, as a share of the scale.
@@ -78,9 +81,9 @@ pub enum BarState {
 
 impl LoadChart {
     /// The chart of a placement without any failure.
-    pub fn new(answers: &Answers, placement: &Placement) -> LoadChart {
+    pub fn new(plan: &Plan, answers: &Answers, placement: &Placement) -> LoadChart {
         let loads = Loads::before(&answers.cluster, placement);
-        let mut chart = loads.chart(loads.scale());
+        let mut chart = loads.chart(plan, loads.scale());
         let by_host = units_by_host(&answers.cluster, placement);
         for (bar, units) in chart.bars.iter_mut().zip(by_host) {
             bar.dividers = dividers(&units, loads.scale());
@@ -251,9 +254,9 @@ impl<'a> Loads<'a> {
     }
 
     /// The chart on a scale that ends at `scale` KiB.
-    pub fn chart(&self, scale: i64) -> LoadChart {
+    pub fn chart(&self, plan: &Plan, scale: i64) -> LoadChart {
         let cluster = self.cluster;
-        let domain = shared_domain(cluster);
+        let domain = shared_domain(plan).unwrap_or_default();
         let mut limits = cluster.hosts_in_service().map(|host| self.usable(host));
         let limit = limits
             .next()
@@ -277,7 +280,7 @@ impl<'a> Loads<'a> {
             value_header: header.to_owned(),
             bars: cluster
                 .host_indices()
-                .map(|host| self.bar(host, &domain, scale))
+                .map(|host| self.bar(host, domain, scale))
                 .collect(),
             unplaced: (!others.is_empty()).then(|| self.segment_of(&others, scale)),
             omitted: 0,
@@ -405,24 +408,6 @@ impl<'a> Loads<'a> {
         }
         text
     }
-}
-
-/// The DNS suffix that all hosts share, such as `.example.com`, or an empty string.
-pub fn shared_domain(cluster: &Cluster) -> String {
-    let mut domains = cluster.host_indices().map(|host| {
-        let name = cluster.host_name(host);
-        let domain = name
-            .find('.')
-            .filter(|at| *at > 0)
-            .and_then(|at| name.get(at..));
-        // The rest of an IP address is no domain.
-        let domain = domain.filter(|domain| domain.chars().any(char::is_alphabetic));
-        domain.unwrap_or_default().to_owned()
-    });
-    let first = domains.next();
-    first
-        .filter(|first| domains.all(|other| other == *first))
-        .unwrap_or_default()
 }
 
 /// The units of each host with their memory in KiB, in the order of its bar: the largest first.

@@ -12,7 +12,8 @@ use headroom::report::migration::{rounded_time, time_cell};
 use headroom::settings::ranges::Range;
 use serde::{Deserialize, Serialize};
 
-use super::load::shared_domain;
+use super::short_names;
+use crate::kit::names::without_domain;
 
 /// The main estimates, and the charts behind them.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -54,14 +55,14 @@ impl Outage {
     /// `None`: the plan has errors.
     pub fn new(analysis: &Analysis) -> Option<Outage> {
         let cluster = &analysis.answers()?.cluster;
-        let domain = shared_domain(cluster);
+        let plan = analysis.plan();
         let mut estimates = Vec::new();
-        let mut timeline = describe(analysis, "outage")?;
+        let mut timeline = short_names::section(plan, describe(analysis, "outage")?);
         let mut title = "Host failure".to_owned();
         if let Some(worst) = worst(analysis.timelines())
             && let Some([_, median, last]) = worst.answered()
         {
-            let name = worst.failed_name(cluster).replace(&domain, "");
+            let name = without_domain(plan, &worst.failed_name(cluster));
             let restarted = vms(worst.restarted().len() as u64);
             let all = format!("The worst failure is that of {name}, which restarts {restarted}.");
             let half = "Half of those VMs are back by then.".to_owned();
@@ -69,7 +70,7 @@ impl Outage {
             estimates.push(Estimate::new("Typical VM", &median, "down", half));
             title = format!("Recovery by priority if {name} fails");
             if let Some(Block::Picture(drawing)) = timeline.blocks.first_mut() {
-                round_times(drawing, worst, &GuestFailover::of(analysis.plan()));
+                round_times(drawing, worst, &GuestFailover::of(plan));
             }
         }
         let has_timeline = !estimates.is_empty();

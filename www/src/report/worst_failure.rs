@@ -91,14 +91,14 @@ impl WorstFailure {
         };
         let loads = if failed.is_empty() {
             let loads = Loads::before(cluster, simulation.placement);
-            picture.outcome =
-                existing_problem(simulation).unwrap_or_else(|| fullest_host(cluster, &loads));
+            picture.outcome = existing_problem(simulation)
+                .unwrap_or_else(|| fullest_host(simulation.plan, cluster, &loads));
             loads
         } else {
             picture.title = format!("What happens if {}", simulation.clause(failed));
             picture.explain(simulation, failed, *failed == worst)
         };
-        picture.chart = loads.chart(loads.scale());
+        picture.chart = loads.chart(simulation.plan, loads.scale());
         if picture.chart.bars.len() > MAX_HOSTS {
             picture.chart.keep_most_relevant(RELEVANT_HOSTS);
         }
@@ -288,6 +288,7 @@ fn restarts(simulation: &Simulation, outcome: &FailureOutcome, is_certain: bool)
         (_, 0) => "No running VM is affected.".to_owned(),
         (0, 1) => format!("{capital} only VM does not restart."),
         (1, 1) => format!("{capital} only VM {action}."),
+        (2, 2) => format!("Both of {its} VMs {action}."),
         (0, _) => format!("None of {its} {} {action}.", vms(lost)),
         _ if restarted == lost => format!("All {} of {its} VMs {action}.", count(lost)),
         _ => format!("{} of {its} {} {action}.", count(restarted), vms(lost)),

@@ -1,1 +1,266 @@
-//! Tests of the failure picture.
+//! Tests that the picture of a failure agrees with the verdict, whatever the cause.
+
+use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
+use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
+
+use super::WorstFailure;
+use crate::ask::assess::{Assess, Simulate};
+use crate::ask::at_once;
+use crate::ask::failure::DrawFailure;
+use crate::report::{BarState, LoadBar};
+use crate::state::{Edit, Field};
+
+/// A cluster without reserves or overhead. Each host has its memory and its VMs, in GiB.
+fn cluster(platform: PlatformId, hosts: &[(u64, &[u64])]) -> Plan {
+    let mut plan = Plan::empty("", platform);
+    plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    for (host, (memory, vms)) in (1..).zip(hosts) {
+        let name = format!("h{host}.lab.example");
+        plan.hosts.push(HostGroup {
+            reserve: Some(Memory::ZERO),
+            ..HostGroup::new(&name, Memory::from_gib(*memory), 16)
+        });
+        plan.vms.extend((1..).zip(*vms).map(|(vm, memory)| VmGroup {
+            current_hosts: vec![name.clone()],
+            ..VmGroup::new(&format!("vm{host}-{vm}"), Memory::from_gib(*memory), 2)
+        }));
+    }
+    plan
+}
+
+fn picture(plan: &Plan, failed: &[u32]) -> WorstFailure {
+    let request = DrawFailure {
+        failed: failed.to_vec(),
+        is_pooled: false,
+    };
+    at_once(request, plan).expect("a valid plan")
+}
+
+fn values(picture: &WorstFailure) -> Vec<&str> {
+    picture
+        .chart
+        .bars
+        .iter()
+        .map(|bar| bar.value.as_str())
+        .collect()
+}
+
+#[test]
+fn the_vm_that_does_not_fit_is_drawn_on_its_closest_host() {
+    let plan = cluster(
+        PlatformId::HyperV2022,
+        &[
+            (100, &[60]),
+            (100, &[30, 25]),
+            (100, &[25, 25]),
+            (100, &[30, 30]),
+        ],
+    );
+    let worst = picture(&plan, &[]);
+    assert_eq!(worst.title, "What happens if h1 fails");
+    assert_eq!(
+        values(&worst),
+        ["Failed", "45 GiB", "10 GiB short", "40 GiB"]
+    );
+    let bar = &worst.chart.bars[2];
+    let misfit = bar.misfit.as_ref().expect("the VM");
+    assert_eq!(
+        (bar.name.as_str(), misfit.label.as_str()),
+        ("h3", "vm1-1 · 60 GiB")
+    );
+    assert!((misfit.width / bar.limit - 0.6).abs() < 1e-4);
+    assert_eq!(worst.chart.unplaced, None);
+    let failing = worst
+        .scenarios
+        .list
+        .iter()
+        .filter(|one| one.finding().tone == Status::Broken);
+    assert_eq!(
+        failing.map(|one| one.hosts.clone()).collect::<Vec<_>>(),
+        [[1]]
+    );
+    assert_eq!(picture(&plan, &[3]).outcome, "Both of its VMs restart.");
+}
+
+#[test]
+fn unequal_hosts_have_their_own_limits_and_the_largest_is_the_tightest_failure() {
+    let plan = cluster(
+        PlatformId::HyperV2022,
+        &[(100, &[20]), (200, &[10]), (100, &[10])],
+    );
+    let worst = picture(&plan, &[]);
+    assert_eq!((worst.failed, worst.chart.limit), (vec![2], None));
+    let limits: Vec<f32> = worst.chart.bars.iter().map(|bar| bar.limit).collect();
+    assert_eq!(limits, [0.5, 1.0, 0.5]);
+    assert!(worst.outcome.contains("tightest"), "{}", worst.outcome);
+}
+
+#[test]
+fn nothing_restarts_without_quorum_or_without_ha() {
+    let hosts: [(u64, &[u64]); 2] = [(100, &[10]), (100, &[10])];
+    let mut no_witness = cluster(PlatformId::HyperV2022, &hosts);
+    no_witness.policy.witness = Some(Witness::None);
+    let mut no_ha = cluster(PlatformId::HyperV2022, &hosts);
+    no_ha.policy.ha_enabled = Some(false);
+    for (plan, cause, survivor) in [
+        (no_witness, "Quorum", BarState::Stopped),
+        (no_ha, "HA", BarState::Serving),
+    ] {
+        let worst = picture(&plan, &[]);
+        assert!(worst.outcome.contains(cause), "{}", worst.outcome);
+        assert!(worst.chart.bars.iter().any(|bar| bar.state == survivor));
+        assert!(worst.chart.bars.iter().all(|bar| bar.restarted.is_none()));
+        assert!(worst.chart.unplaced.is_some());
+        assert_eq!(worst.scenarios.list[0].finding().tone, Status::Broken);
+    }
+}
+
+#[test]
+fn a_limit_other_than_memory_is_named() {
+    let mut plan = cluster(
+        PlatformId::HyperV2022,
+        &[(100, &[1]), (100, &[1]), (100, &[1])],
+    );
+    plan.vms.iter_mut().for_each(|vm| vm.vcpus = 10);
+    let ratio = Field::Setting("policy.vcpusPerCore");
+    assert_eq!(Edit::Text(ratio, "1".to_owned()).apply(&mut plan), Ok(()));
+    let worst = picture(&plan, &[]);
+    assert!(
+        values(&worst).contains(&"4 vCPUs short"),
+        "{:?}",
+        values(&worst)
+    );
+    assert!(
+        worst.remarks[0].text.contains("vCPU"),
+        "{:?}",
+        worst.remarks
+    );
+}
+
+#[test]
+fn a_cluster_that_is_already_over_capacity_is_shown_as_it_is() {
+    let plan = cluster(
+        PlatformId::HyperV2022,
+        &[(100, &[60, 52]), (100, &[10]), (100, &[10])],
+    );
+    let now = picture(&plan, &[]);
+    assert!(
+        now.failed.is_empty() && now.outcome.starts_with("h1 is over capacity"),
+        "{now:?}"
+    );
+    assert_eq!(values(&now), ["12 GiB over", "90 GiB", "90 GiB"]);
+    assert!(
+        now.scenarios
+            .list
+            .iter()
+            .all(|one| one.finding().tone == Status::Broken)
+    );
+}
+
+#[test]
+fn the_target_decides_what_fails() {
+    let mut plan = cluster(PlatformId::HyperV2022, &[(100, &[10][..]); 6]);
+    assert!(picture(&plan, &[1, 2]).is_beyond_target);
+    plan.policy.tolerate = Some(2);
+    let pair = picture(&plan, &[]);
+    assert_eq!(
+        (
+            pair.failed.len(),
+            pair.scenarios.total,
+            pair.is_beyond_target
+        ),
+        (2, 15, false)
+    );
+    plan.policy.tolerate = Some(1);
+    plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
+    for (at, host) in plan.hosts.iter_mut().enumerate() {
+        host.fault_domain = Some(format!("rack{}", at / 2 + 1));
+    }
+    let rack = picture(&plan, &[]);
+    assert_eq!(
+        (rack.title.as_str(), rack.failed),
+        ("What happens if rack1 fails", vec![1, 2])
+    );
+    assert_eq!(
+        (rack.scenarios.list.len(), rack.is_beyond_target),
+        (3, false)
+    );
+}
+
+#[test]
+fn a_scheduler_that_misses_the_arrangement_is_shown_beside_it() {
+    let mut plan = cluster(
+        PlatformId::Proxmox,
+        &[
+            (100, &[40]),
+            (100, &[70]),
+            (100, &[5, 5, 5]),
+            (100, &[5, 5, 5]),
+        ],
+    );
+    plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
+    let worst = picture(&plan, &[1]);
+    assert_eq!(worst.outcome, "Its only VM would fit.");
+    assert_eq!(worst.remarks[0].failed, [1]);
+    let request = Simulate {
+        failed: vec![1],
+        is_planned: false,
+    };
+    let simulated = at_once(request, &plan).expect("a valid plan");
+    let fallout = simulated.fallout.expect("a failure");
+    assert_eq!(
+        (fallout.fit.finding.tone, fallout.scheduler.finding.tone),
+        (Status::Ok, Status::Broken)
+    );
+    let is_short = |bar: &&LoadBar| bar.is_short;
+    assert_eq!(simulated.hosts.chart.bars.iter().find(is_short), None);
+    let over = fallout
+        .scheduler_chart
+        .bars
+        .iter()
+        .find(is_short)
+        .expect("a host");
+    assert!(
+        over.name == "h2" && over.value.ends_with("GiB over"),
+        "{over:?}"
+    );
+}
+
+#[test]
+fn a_large_cluster_shows_the_failed_and_the_closest_host() {
+    let mut hosts: Vec<(u64, &[u64])> = vec![(100, &[30, 30]); 64];
+    (hosts[40], hosts[50]) = ((100, &[70]), (100, &[25, 25]));
+    let worst = picture(&cluster(PlatformId::HyperV2022, &hosts), &[]);
+    assert_eq!((worst.chart.bars.len(), worst.chart.omitted), (8, 56));
+    assert_eq!(values(&worst)[6..], ["Failed", "20 GiB short"]);
+}
+
+#[test]
+fn the_shortfall_is_the_one_that_the_verdict_states() {
+    let placed = cluster(
+        PlatformId::HyperV2022,
+        &[
+            (100, &[60, 10, 10]),
+            (100, &[55]),
+            (100, &[50]),
+            (100, &[58]),
+        ],
+    );
+    let summary = at_once(Assess, &placed)
+        .answers
+        .expect("a valid plan")
+        .verdict
+        .summary;
+    let worst = picture(&placed, &[]);
+    let bar = worst
+        .chart
+        .bars
+        .iter()
+        .find(|bar| bar.is_short)
+        .expect("a host");
+    let stated = format!("{}.lab.example, is {}", bar.name, bar.value);
+    assert!(
+        summary.checks[0].detail.contains(&stated),
+        "{stated}: {summary:?}"
+    );
+}

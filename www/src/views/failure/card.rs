@@ -44,11 +44,8 @@ fn FailureCard(props: &CardProps) -> Html {
         failed: props.failed.clone(),
         is_pooled: false,
     };
-    let reply = use_reply(
-        request,
-        use_context::<About>(),
-        Some(props.revision.clone()),
-    );
+    let plan = use_context::<About>();
+    let reply = use_reply(request, plan, Some(props.revision.clone()));
     let Some(picture) = &reply.value else {
         return html! { <Card key="awaited" id="worst-failure" title="What happens if a host fails">{ reply.state() }</Card> };
     };

@@ -35,7 +35,8 @@ pub fn outage(page: Page<'_>) -> Html {
 
 #[component]
 fn OutageTimes() -> Html {
-    let reply = use_reply(EstimateOutage, use_context::<About>(), None);
+    let plan = use_context::<About>();
+    let reply = use_reply(EstimateOutage, plan, None);
     let sections = use_memo(reply.value.clone(), |outage| {
         let section =
             |(title, text): &(String, TextSection)| (title.clone(), Answer::from(text.clone()));

@@ -31,11 +31,8 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
     let request = ListFailures {
         is_planned: props.is_planned,
     };
-    let reply = use_reply(
-        request,
-        use_context::<About>(),
-        Some(props.revision.clone()),
-    );
+    let plan = use_context::<About>();
+    let reply = use_reply(request, plan, Some(props.revision.clone()));
     let Some(scenarios) = &reply.value else {
         return reply.state();
     };
