@@ -2,6 +2,8 @@
 
 mod matrix;
 
+pub use matrix::by_failures;
+
 use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 
 use super::levels::worst_set;
@@ -30,20 +32,22 @@ pub const COLUMNS: [&str; 5] = [
     "Assessment",
 ];
 
+/// How the rules are compared.
+pub const METHOD: [&str; 3] = [
+    "All rules are computed for the same hosts, reserves and VMs, with their documented defaults.",
+    "They check capacity and count single hosts. They ignore quorum, anti-affinity and GPU partitions.",
+    "Only ProxCenter checks storage (Ceph copies). Only Ganeti reads possible owners, to locate a VM's disks.",
+];
+
 /// The comparison, with each rule's calculation in its row details.
 pub fn rules(answers: &Answers, compared: &[Compared]) -> TextSection {
     let picture = matrix::picture(answers, compared).map(Block::Picture);
     let mut blocks: Vec<Block> = picture.into_iter().collect();
     blocks.push(Block::Table(comparison(answers, compared)));
     blocks.extend(domains(&answers.cluster).map(Block::Note));
-    let notes = [
-        "All rules are computed for the same hosts, reserves and VMs, with their documented defaults.",
-        "They check capacity and count single hosts. They ignore quorum, anti-affinity and GPU partitions.",
-        "Only ProxCenter checks storage (Ceph copies). Only Ganeti reads possible owners, to locate a VM's disks.",
-    ];
     blocks.push(Block::Details(Details {
         summary: "How the rules are compared".to_owned(),
-        blocks: notes.map(|note| Block::Note(note.to_owned())).into(),
+        blocks: METHOD.map(|note| Block::Note(note.to_owned())).into(),
     }));
     TextSection {
         headline: headline(answers, compared),

@@ -1,4 +1,4 @@
-//! A chart of each vendor rule's answer by number of failed hosts. Rules without an answer are omitted.
+//! A chart and a table of each vendor rule's answer by number of failed hosts. Rules without an answer are omitted.
 
 use super::judgement;
 use crate::assess::Answers;
@@ -6,6 +6,7 @@ use crate::base::sorting::sort_by;
 use crate::base::words::counted;
 use crate::chart::cells::{Cell, cells, heads};
 use crate::chart::drawing::{Drawing, Tone, legend};
+use crate::report::blocks::{self, Row, Table};
 use crate::rules::{Agreement, Compared, Proof, hosts_to_lose, judge_about, says_about};
 
 /// Numbers that are always shown, from none on.
@@ -76,18 +77,19 @@ fn lost(number: u32) -> String {
     counted(number.into(), "failed host", "failed hosts")
 }
 
-fn said(compared: &Compared, target: u32, number: u32) -> Cell {
-    let said = says_about(&compared.answer, target, number);
+/// Whether a rule accepts this number of failed hosts, and whether that is right.
+fn judged(compared: &Compared, target: u32, number: u32) -> (Option<bool>, Agreement) {
+    let accepts = says_about(&compared.answer, target, number);
     let is_justified = compared.stranding_order.is_some() && number >= target;
-    let agreement = match judge_about(said, compared.proof, number) {
-        Agreement::NoThoughYes if is_justified => Agreement::Right,
-        judged => judged,
-    };
-    let word = match said {
-        Some(true) => "yes",
-        Some(false) => "no",
-        None => "–",
-    };
+    match judge_about(accepts, compared.proof, number) {
+        Agreement::NoThoughYes if is_justified => (accepts, Agreement::Right),
+        agreement => (accepts, agreement),
+    }
+}
+
+/// A cell whose word and color both state whether the rule is right.
+fn said(compared: &Compared, target: u32, number: u32) -> Cell {
+    let (accepts, agreement) = judged(compared, target, number);
     let tone = match agreement {
         Agreement::Right => Tone::Good,
         Agreement::NoThoughYes => Tone::Strict,
@@ -95,13 +97,51 @@ fn said(compared: &Compared, target: u32, number: u32) -> Cell {
         Agreement::Undecided => Tone::Open,
         Agreement::Silent => Tone::Empty,
     };
-    let lost = lost(number);
+    let (word, lost) = (judgement(agreement).0, lost(number));
     Cell {
         tone,
         word,
-        title: match said {
+        title: match accepts {
             None => format!("no answer for {lost}"),
-            Some(_) => format!("{word} for {lost} ({})", judgement(agreement).0),
+            Some(accepts) => format!("{} {lost} ({word})", action(accepts)),
         },
     }
+}
+
+fn action(accepts: bool) -> &'static str {
+    if accepts { "accepts" } else { "rejects" }
+}
+
+/// The assessment of each rule for several numbers of failed hosts. `None` if no rule gives an answer.
+pub fn by_failures(answers: &Answers, compared: &[Compared]) -> Option<Table> {
+    let speaks = |one: &&Compared| one.agreement != Agreement::Silent;
+    let proof = compared.iter().find(speaks)?.proof;
+    let target = hosts_to_lose(&answers.cluster);
+    let numbers = numbers(proof, target, answers.cluster.hosts.len() as u32);
+    let row = |name: &str, cell: &dyn Fn(u32) -> blocks::Cell| {
+        let cells = numbers.iter().map(|number| cell(*number));
+        Row::from([name.into()].into_iter().chain(cells).collect::<Vec<_>>())
+    };
+    let mut rows = vec![row("Proved result", &|number| match (
+        proof.survives(number),
+        proof.refutes(number),
+    ) {
+        (true, _) => "survived".into(),
+        (_, true) => "not survived".into(),
+        _ => "undecided".into(),
+    })];
+    rows.extend(compared.iter().filter(speaks).map(|one| {
+        row(one.rule.name, &|number| {
+            let (accepts, agreement) = judged(one, target, number);
+            let (word, tone) = judgement(agreement);
+            blocks::Cell {
+                text: word.to_owned(),
+                between: accepts.map(action).unwrap_or_default().to_owned(),
+                tone,
+            }
+        })
+    }));
+    let mut table = Table::new("Rules by number of failed hosts", ["Rule"], rows);
+    table.heads.extend(numbers.iter().copied().map(lost));
+    Some(table)
 }
