@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { launchBrowser, openPage, repository, servePage } from './harness.mjs';
+import { launchBrowser, openPage, openView, repository, servePage } from './harness.mjs';
 
 const hardware = ['alike', 'generations', 'unlike'];
 const largest = hardware.map((kind) => `64x8000-${kind}`);
@@ -154,7 +154,7 @@ async function edit(context, served, buffer) {
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
   await page.waitForFunction(() => document.title.includes('Benchmark'));
   const opened = Date.now() - before;
-  await page.getByRole('tab', { name: 'Plan', exact: true }).click();
+  await openView(page, 'plan/vms');
   // Let the background work end, which competes for the processor.
   await page.waitForTimeout(1500);
   const times = await page.evaluate(async (repeats) => {

@@ -1,7 +1,7 @@
 // Are the rows of a plan moved in as in a spreadsheet, however many there are?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openPage, openPlan, openView, servePage } from './harness.mjs';
+import { launchBrowser, openPage, openView, servePage } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const focused = (page) => page.evaluate(() => document.activeElement.id || document.activeElement.getAttribute('aria-label'));
@@ -11,8 +11,8 @@ test('a list that flies shows the rows that are there, and they can be edited wh
   const vms = Array.from({ length: 2_000 }, (_, at) => ({ name: `vm-${at}-x`, memoryMib: 1024, vcpus: 1 }));
   const plan = { format: 'headroom-plan', version: 1, name: 'Long', platform: 'proxmox-ve', hosts: [{ name: 'host1', count: 8, memoryMib: 524_288, cores: 96 }], vms };
   await page.locator('input[type=file]').setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
-  await page.locator('.strip').getByText(/of 8 hosts/).first().waitFor();
-  await openPlan(page);
+  await page.waitForFunction(() => document.title.startsWith('Long'));
+  await openView(page, 'plan/vms');
   const list = page.locator('.rows.is-long');
   const hasFlown = await list.evaluate(async (rows) => {
     let flown = false;
@@ -33,7 +33,7 @@ test('a list that flies shows the rows that are there, and they can be edited wh
 
 test('all rows are one stop of the Tab key, and keys lead from cell to cell', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
+  await openView(page, 'plan/vms');
   const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
   const vm = (row, column) => `vm-${row}-vms---${column}`;
   await page.locator(`#${vm(0, 'name')}`).focus();
@@ -56,12 +56,8 @@ test('all rows are one stop of the Tab key, and keys lead from cell to cell', as
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Add a VM');
   await press('Shift+Tab');
   assert.equal(await focused(page), vm(4, 'memoryMib'), 'and back to the same cell');
-  assert.deepEqual(problems, []);
-});
 
-test('an unfolded row stays with its host or VM', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
+  // An unfolded row stays with its VM.
   await page.getByRole('button', { name: 'More about web01' }).click();
   await page.getByRole('button', { name: 'Remove web01' }).click();
   await page.locator('#vm-1-vms---name:focus').waitFor();
@@ -77,7 +73,7 @@ test('8,000 VMs are scrolled through, found and led to, with few elements', asyn
   const buffer = Buffer.from(JSON.stringify(plan));
   await page.locator('input[type=file]').setInputFiles({ name: 'large.json', mimeType: 'application/json', buffer });
   await page.waitForFunction(() => document.title.startsWith('Plain'));
-  await openPlan(page);
+  await openView(page, 'plan/vms');
   const rows = page.locator('.rows').last();
   assert.ok(await page.locator('.row').count() <= 200);
   await rows.evaluate((list) => { list.scrollTop = list.scrollHeight / 2; });
@@ -85,7 +81,8 @@ test('8,000 VMs are scrolled through, found and led to, with few elements', asyn
   await rows.evaluate((list) => { list.scrollTop = list.scrollHeight; });
   await page.getByRole('group', { name: 'VM v7999' }).waitFor();
   assert.ok(await page.locator('.row').count() <= 200);
-  await page.getByLabel('Find').last().fill('v123');
+  await page.keyboard.press('/');
+  await page.keyboard.type('v123');
   await page.getByText('11 of 8,000').waitFor();
   // A problem leads to its input, behind a row that is not drawn.
   await openView(page, 'overview');

@@ -1,7 +1,7 @@
 // How fast is the page, on a slow telephone and with a large plan? Medians of five; `cargo xtask bench page`.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { chromiumProgram, launchBrowser, openPage, openPlan, servePage } from './harness.mjs';
+import { chromiumProgram, launchBrowser, openPage, openView, servePage } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const ends = [];
@@ -33,7 +33,7 @@ async function largePlan(served) {
   const buffer = Buffer.from(JSON.stringify(plain(Array(64).fill(768), vms)));
   await page.locator('input[type=file]').setInputFiles({ name: 'large.json', mimeType: 'application/json', buffer });
   await page.waitForFunction(() => document.title.startsWith('Plain'));
-  await openPlan(page);
+  await openView(page, 'plan/vms');
   // The work in the background competes for the processor.
   await page.waitForTimeout(5_000);
   return page;
@@ -62,7 +62,7 @@ const edit = () => {
       keystrokes.push(performance.now() - begin);
       await pause(30);
     }
-    const strip = document.querySelector('.strip');
+    const strip = document.querySelector('.top-status');
     const answered = () => new Promise((next) => {
       const observer = new MutationObserver(() => strip.classList.contains('pending') || next(observer.disconnect()));
       observer.observe(strip, { attributeFilter: ['class'] });

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openPlan, openView, partOf, servePage } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, partOf, servePage, verdictOf } from './harness.mjs';
 
+const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
 const firstMemory = (page) => page.getByRole('group', { name: 'Host hv01' }).getByLabel('Memory', { exact: true });
 const saved = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
@@ -51,11 +52,11 @@ test('the first visit shows an evaluated example, and keeps nothing until it is 
 test('a plan is kept in this browser and resumed', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const first = await openPage(context, served);
+  const first = await openPage(context, served, HOSTS);
   await name(first.page).fill('Dublin');
   await keeps(first.page, 'Dublin');
   await first.page.close();
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   assert.equal(await name(page).inputValue(), 'Dublin');
   assert.match(await page.title(), /Dublin/);
   await page.getByRole('button', { name: 'Start over' }).click();
@@ -67,13 +68,13 @@ test('a plan is kept in this browser and resumed', async (t) => {
 test('while a saved plan is read, neither the example nor an empty form is shown', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const first = await openPage(context, served);
+  const first = await openPage(context, served, HOSTS);
   await name(first.page).fill('Dublin');
   await keeps(first.page, 'Dublin');
   await first.page.close();
   const release = await holdWorkers(context);
   const page = await context.newPage();
-  await page.goto(served.url);
+  await page.goto(served.url + HOSTS.hash);
   await page.getByText('Opening your plan').waitFor();
   assert.equal(await page.locator('main, input').filter({ visible: true }).count(), 0);
   release();
@@ -84,7 +85,7 @@ test('while a saved plan is read, neither the example nor an empty form is shown
 test('a change that is not kept yet is not lost without a question', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   await name(page).click();
   await page.keyboard.type('Dublin ');
   const asked = page.waitForEvent('dialog');
@@ -100,10 +101,10 @@ test('without workers everything works on the page itself', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
   await context.route('**/worker-*.js', (route) => route.abort());
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   await openPlan(page);
   await firstMemory(page).fill('48');
-  await page.locator('.strip').getByText(/Not safe/).waitFor();
+  await verdictOf(page).filter({ hasText: /Not safe/ }).waitFor();
   await keeps(page, '49152');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('dialog').getByText(/^\d+ characters/).first().waitFor();
@@ -118,7 +119,7 @@ test('where the script of workers never arrives, a plan that is opened is answer
   const vms = [{ name: 'vm1', count: 6, memoryMib: 16_384, vcpus: 4 }];
   const plan = { format: 'headroom-plan', version: 1, name: 'From a file', platform: 'proxmox-ve', hosts, vms };
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
-  await page.locator('.strip').getByText(/of 3 hosts/).first().waitFor({ timeout: 60_000 });
+  await verdictOf(page).filter({ hasText: /of 3 hosts/ }).waitFor({ timeout: 60_000 });
   await keeps(page, 'From a file');
 });
 
@@ -158,7 +159,7 @@ test('the placement is saved as a list', async (t) => {
 test('a link without names is the first choice, and says the same', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   await name(page).fill('Secret plan');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.evaluate(() => {
@@ -173,7 +174,7 @@ test('a link without names is the first choice, and says the same', async (t) =>
   // The part after “#”, of the page's twelve groups.
   assert.ok(hash.length < 350, `${hash.length} characters`);
   const opened = (await openPage(context, served, { hash })).page;
-  const text = await opened.locator('body').innerText();
+  const text = await opened.locator('body').textContent();
   assert.match(text, /Any 1 of 12 hosts can fail/);
   assert.doesNotMatch(text, /Secret plan|hv01|web01/);
 });
@@ -181,7 +182,7 @@ test('a link without names is the first choice, and says the same', async (t) =>
 test('a link is shown beside the plan of the user, never in its place', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   const hash = await linkTo(page, 'theirs');
   await name(page).fill('mine');
   await page.waitForTimeout(600);
@@ -194,17 +195,17 @@ test('a link is shown beside the plan of the user, never in its place', async (t
   assert.notEqual(await page.evaluate(() => location.hash), hash);
   await page.getByRole('button', { name: 'Back to my plan' }).click();
   assert.equal(await name(page).inputValue(), 'mine');
-  assert.equal(await page.evaluate(() => location.hash), '');
+  assert.equal(await page.evaluate(() => location.hash), HOSTS.hash);
 });
 
 test('a damaged link says so and changes nothing', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   const hash = await linkTo(page, 'theirs');
   await page.waitForTimeout(600);
   const damaged = await openPage(context, served, { hash: hash.slice(0, 60) });
-  assert.equal(await name(damaged.page).inputValue(), 'theirs');
+  assert.equal(await (await openField(damaged.page, 'plan-name')).inputValue(), 'theirs');
   assert.match(await damaged.page.locator('.notices').innerText(), /incomplete/);
 });
 
@@ -216,21 +217,17 @@ test('a text that is no value stays beside its input, and the last answers stay'
   assert.equal(await memory.getAttribute('aria-invalid'), 'true');
   const described = await memory.getAttribute('aria-describedby');
   assert.match(await page.locator(`#${described.split(' ')[0]}`).innerText(), /“lots” is not a number/);
-  assert.match(await page.locator('body').innerText(), /Any 1 of 12 hosts can fail/);
+  assert.match(await verdictOf(page).textContent(), /Any 1 of 12 hosts can fail/);
   await memory.fill('0,125 TiB');
   await memory.blur();
   assert.equal(await memory.inputValue(), '128 GiB');
   assert.equal(await memory.getAttribute('aria-invalid'), null);
-});
 
-test('undo and redo by keys, in an input of the plan too', async (t) => {
-  const { page } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
-  const memory = firstMemory(page);
+  // Undo and redo work by keys, in an input of the plan too.
   await memory.fill('64');
   await memory.blur();
   await page.keyboard.press('Control+z');
-  assert.equal(await memory.inputValue(), '96 GiB');
+  assert.equal(await memory.inputValue(), '128 GiB');
   await page.keyboard.press('Control+Shift+z');
   assert.equal(await memory.inputValue(), '64 GiB');
   await memory.fill('32');
@@ -240,8 +237,8 @@ test('undo and redo by keys, in an input of the plan too', async (t) => {
 });
 
 test('a default is marked until a value is entered, and comes back with a reset', async (t) => {
-  const { page } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  await openView(page, 'plan/policy');
   const tolerate = page.getByRole('textbox', { name: 'Failures to tolerate' });
   const policy = page.locator('.field', { has: tolerate });
   assert.match(await policy.innerText(), /default/);
@@ -250,33 +247,31 @@ test('a default is marked until a value is entered, and comes back with a reset'
   assert.doesNotMatch(await policy.innerText(), /default/);
   await policy.getByRole('button', { name: /Reset/ }).click();
   assert.equal(await tolerate.inputValue(), '1');
-});
 
-test('what happens at a failure is chosen with its explanation beside it, and kept', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
+  // A choice has its explanation beside it, and is kept.
   const unit = page.getByRole('combobox', { name: 'Failure unit' });
   assert.match(await page.locator(`#${await unit.getAttribute('aria-describedby')}`).innerText(), /rack/);
   await unit.selectOption({ label: 'One fault domain' });
-  await page.getByText('any 1 fault domain may fail', { exact: true }).waitFor();
+  await partOf(page, 'Failover').getByRole('button', { name: 'More settings' }).click();
   await page.getByRole('combobox', { name: 'Failure order' }).selectOption({ label: 'One after another' });
   await page.getByRole('combobox', { name: 'After a failure', exact: true }).selectOption({ label: 'Also move running VMs' });
   await page.getByRole('combobox', { name: 'May stay down' }).selectOption({ label: 'Low priority' });
   await page.getByRole('combobox', { name: 'Search budget' }).selectOption({ label: 'Short' });
-  await page.getByRole('button', { name: 'More about sql01' }).click();
-  const bound = page.getByRole('group', { name: 'VM sql01' }).getByRole('combobox', { name: 'Host-bound' });
+  const bound = await openField(page, 'vm-5-vms---hostBound');
   await bound.selectOption({ label: 'Yes' });
   await keeps(page, '"hostBound":true');
   const policy = '"failureOrder":"one-after-another","afterFailure":"rearrange","failureUnit":"fault-domain","shed":"low","searchBudget":"short"';
   assert.ok((await saved(page)).includes(policy), await saved(page));
-  await page.getByRole('button', { name: 'Reset to the default: Failure unit' }).click();
-  assert.equal(await unit.inputValue(), 'host');
-  await page.getByText('any 1 host may fail', { exact: true }).waitFor();
+  await openView(page, 'plan/policy');
+  assert.equal(await page.getByRole('combobox', { name: 'Search budget' }).inputValue(), 'short', 'a field with a value is not folded');
+  await unit.selectOption({ label: 'Use the default' });
+  assert.equal(await unit.locator('option:checked').textContent(), 'One host (default)');
+  await page.waitForFunction(() => !localStorage.getItem('headroom.plan.v1').includes('failureUnit'));
   assert.deepEqual(problems, []);
 });
 
 test('a file is opened in one step that can be undone', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), HOSTS);
   const document = { format: 'headroom-plan', version: 1, name: 'From a file', platform: 'proxmox-ve', hosts: [], vms: [] };
   const file = { name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(document)) };
   await page.locator('input[type=file]').setInputFiles(file);
@@ -298,15 +293,16 @@ test('the form and its dialogs are accessible, wide and narrow, light and dark',
   ]) {
     const { page } = await openPage(await launchBrowser(t, options), served);
     await openPlan(page);
-    await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
-    await page.getByRole('button', { name: 'More about hv01' }).click();
-    await page.getByRole('button', { name: 'More about web01' }).click();
+    await openField(page, 'host-0-hosts---clockMhz');
     await firstMemory(page).fill('lots');
+    await page.getByRole('searchbox', { name: 'Search settings' }).fill('witness');
     assert.deepEqual(await accessibilityProblems(page), []);
-    for (const [button, close] of [['Share', 'Close'], ['Export', 'Close'], ['Why?', 'Close']]) {
-      await page.getByRole('button', { name: button, exact: true }).click();
-      assert.deepEqual(await accessibilityProblems(page), [], button);
-      await page.getByRole('dialog').getByRole('button', { name: close }).click();
+    await openField(page, 'vm-1-vms---gpuParts');
+    assert.deepEqual(await accessibilityProblems(page), []);
+    for (const open of [() => page.getByRole('button', { name: 'Share', exact: true }).click(), () => chooseFromMenu(page, 'Export…')]) {
+      await open();
+      assert.deepEqual(await accessibilityProblems(page), []);
+      await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
     }
     await page.locator('main').focus();
     await page.keyboard.press('?');
@@ -316,8 +312,8 @@ test('the form and its dialogs are accessible, wide and narrow, light and dark',
 
 test('a range from a spreadsheet goes into the table, which can be sorted and changed as a whole', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
-  const vms = partOf(page, 'VMs 120');
+  await openView(page, 'plan/vms');
+  const vms = partOf(page, '120 VMs');
   const paste = (text) => page.getByRole('group', { name: 'VM dc1' }).getByLabel('Name').evaluate((input, text) => {
     const data = new DataTransfer();
     data.setData('text/plain', text);
@@ -349,8 +345,10 @@ test('a range from a spreadsheet goes into the table, which can be sorted and ch
   assert.deepEqual((await names()).slice(0, 4), ['dc1', 'erp', 'proxy', 'web01']);
   // Hosts belong to the hosts, wherever they are pasted.
   await paste('Host\tRAM (GB)\tCores\nnew1\t256\t16\n');
-  await page.getByRole('group', { name: 'Host new1' }).waitFor();
+  await page.locator('.top').getByText('13 hosts ·').waitFor();
   assert.deepEqual((await names()).slice(0, 4), ['dc1', 'erp', 'proxy', 'web01']);
+  await openPlan(page);
+  await page.getByRole('group', { name: 'Host new1' }).waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -1,15 +1,16 @@
 // Can the settings that the form leaves out be changed in their dialog, and is that one step?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openPlan, servePage } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, openView, partOf, servePage } from './harness.mjs';
 
 const dialog = (page) => page.getByRole('dialog', { name: 'Migration and restart settings' });
 const undo = (page) => page.getByRole('button', { name: 'Undo', exact: true });
 
 async function openSettings(page) {
-  await openPlan(page);
-  const section = page.locator('.form-section', { hasText: 'Migration network' });
-  if ((await section.getAttribute('open')) === null) await section.locator('summary').click();
+  await openView(page, 'plan/network');
+  const section = partOf(page, 'Migration network');
+  const more = section.getByRole('button', { name: 'More settings' });
+  if (await more.count()) await more.click();
   await section.getByRole('button', { name: 'More migration settings…' }).click();
   await dialog(page).getByText(/Live migration completes for every VM|does not converge for/).first().waitFor();
 }
@@ -136,10 +137,9 @@ test('VMs are set one by one or by their workload', async (t) => {
 
 test('the keyboard is enough', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
-  const section = page.locator('.form-section', { hasText: 'Migration network' });
-  await section.locator('summary').focus();
-  if ((await section.getAttribute('open')) === null) await page.keyboard.press('Enter');
+  await openView(page, 'plan/network');
+  const section = partOf(page, 'Migration network');
+  await section.getByRole('button', { name: 'More settings' }).press('Enter');
   const button = section.getByRole('button', { name: 'More migration settings…' });
   const isFocused = (locator) => locator.evaluate((element) => element === document.activeElement);
   for (let tabs = 0; tabs < 40 && !(await isFocused(button)); tabs += 1) await page.keyboard.press('Tab');
@@ -158,9 +158,9 @@ test('the keyboard is enough', async (t) => {
 
 test('restarts lead to the same dialog', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
-  const section = page.locator('.form-section', { hasText: 'Operations' });
-  await section.locator('summary').click();
+  await openView(page, 'plan/policy');
+  const section = partOf(page, 'Operations');
+  await section.getByRole('button', { name: 'More settings' }).click();
   await section.getByRole('button', { name: 'More restart settings…' }).click();
   await dialog(page).getByLabel('Concurrent VM starts per host').fill('8');
   await apply(page);

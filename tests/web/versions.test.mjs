@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openPage, openPlan, servePage } from './harness.mjs';
+import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, openView, servePage } from './harness.mjs';
 
 const PLAN = 'headroom.plan.v1';
+const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
 const document = (called) => ({
   format: 'headroom-plan', version: 1, name: called, platform: 'proxmox-ve',
@@ -45,7 +46,7 @@ async function putInto(page, text) {
 
 /** The fragment of a link to a plan that is called so. */
 async function linkTo(context, served, called) {
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   await name(page).fill(called);
   await page.getByRole('button', { name: 'Share' }).click();
   await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
@@ -60,18 +61,19 @@ async function linkTo(context, served, called) {
 /** Opens a plan that is saved as a file, and waits until it is there. */
 async function openFile(page, called) {
   const buffer = Buffer.from(JSON.stringify(document(called)));
-  await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
-  await page.waitForFunction((called) => [...globalThis.document.querySelectorAll('input')].some((one) => one.value === called), called);
+  await page.locator('.menu input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  await page.waitForFunction((called) => globalThis.document.title.startsWith(called), called);
 }
 
 /** Changes the plan until it is kept: in the storage, or in the address. */
 async function edit(page) {
+  await openField(page, 'plan-name');
   const before = [await stored(page), await page.evaluate(() => location.hash)];
   for (let turn = 0; turn < 5; turn += 1) {
     await name(page).fill(`Edited ${turn}`);
     const isKept = page.waitForFunction(([key, text, hash]) => {
       const now = localStorage.getItem(key);
-      return (now !== text && now?.includes('Edited')) || (location.hash !== hash && location.hash.length > 1);
+      return (now !== text && now?.includes('Edited')) || (location.hash !== hash && location.hash.length > '#/plan'.length);
     }, [PLAN, ...before], { timeout: 3_000 });
     if (await isKept.then(() => true, () => false)) return;
   }
@@ -142,7 +144,7 @@ test('a text that could not be read is told of beside a link, saved as a file, a
   await page.waitForFunction(([key, text]) => localStorage.getItem(key) !== text, [PLAN, text]);
   await page.locator('.notices').getByRole('button', { name: 'Versions' }).click();
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
-  const row = dialog.getByRole('row', { name: /Damaged plan.*could not be read/ });
+  const row = dialog.getByRole('row', { name: /Damaged plan.*could not be read/i });
   await row.waitFor();
   assert.deepEqual(await accessibilityProblems(page), []);
   const [download] = await Promise.all([
@@ -160,12 +162,11 @@ test('a text that could not be read is told of beside a link, saved as a file, a
 test('two tabs of one plan put their changes together, and what both have changed is kept and said', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const first = (await openPage(context, served)).page;
+  const first = (await openPage(context, served, HOSTS)).page;
   await name(first).fill('Together');
   await first.waitForFunction((key) => localStorage.getItem(key)?.includes('Together'), PLAN);
-  const second = (await openPage(context, served)).page;
+  const second = (await openPage(context, served, HOSTS)).page;
   const host = (page) => page.getByRole('group', { name: 'Host hv01' });
-  for (const page of [first, second]) await openPlan(page);
   const shows = (page, selector, value) =>
     page.waitForFunction(([selector, value]) => document.querySelector(selector)?.value === value, [selector, value]);
   // One after the other: the tab that only looks on follows.
@@ -197,7 +198,7 @@ test('two tabs of one plan put their changes together, and what both have change
 });
 
 test('every plan has its place by its name, with what it was earlier', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), HOSTS);
   const menu = async (item) => {
     await page.locator('.menu > summary').click();
     await page.getByRole('button', { name: item }).click();
@@ -212,7 +213,7 @@ test('every plan has its place by its name, with what it was earlier', async (t)
   await called('Dublin');
   await menu('Plans in this browser…');
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
-  assert.match(await dialog.getByRole('row').first().innerText(), /Dublin\s+open now/);
+  assert.match(await dialog.getByRole('row').first().innerText(), /Dublin\s+Open now/);
   assert.deepEqual(await accessibilityProblems(page), []);
   await dialog.getByRole('button', { name: /^Open: Berlin, / }).click();
   await page.waitForFunction(() => document.querySelector('#plan-name').value === 'Berlin');
@@ -228,7 +229,7 @@ test('a storage that takes no more is told of, nothing is lost, and closing asks
   const page = await blank(context, served);
   const text = 'not a plan'.repeat(200_000);
   await putInto(page, text);
-  await page.goto(served.url);
+  await page.goto(served.url + HOSTS.hash);
   await appStarted(page);
   // The rest of the room is taken.
   await page.evaluate(() => {
@@ -260,14 +261,13 @@ test('a storage that takes no more is told of, nothing is lost, and closing asks
 test('what is changed while an inventory is read stays changed', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const { page } = await openPage(context, served);
+  const { page } = await openPage(context, served, HOSTS);
   let release;
   const released = new Promise((done) => { release = done; });
   await context.route('**/inventory-*.js', async (route) => {
     await released;
     await route.continue();
   });
-  await openPlan(page);
   const buffer = Buffer.from('VM,Memory (GiB),vCPUs\na,1,1\nb,2,1\n');
   await page.locator('input[type=file]').setInputFiles({ name: 'vms.csv', mimeType: 'text/csv', buffer });
   await page.getByRole('progressbar', { name: 'Reading' }).waitFor();
@@ -287,18 +287,19 @@ test('what is changed while an inventory is read stays changed', async (t) => {
 });
 
 test('a billion of anything does not stop the page, nor does adding to it', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), HOSTS);
   const begin = performance.now();
-  for (const [row, add] of [['VM dc1', 'Add a VM'], ['Host hv01', 'Add a host']]) {
+  for (const [view, row, add, added] of [
+    ['plan/vms', 'VM dc1', 'Add a VM', ['VM dc1000000001']],
+    ['plan', 'Host hv01', 'Add a host', ['Host hv1000000001', 'Host hv1000000002']],
+  ]) {
+    await openView(page, view);
     await page.getByRole('group', { name: row }).getByLabel('Count', { exact: true }).fill('1000000000');
     await page.getByRole('button', { name: add }).click();
     await page.getByRole('button', { name: `More about ${row.split(' ')[1]}` }).click();
     await page.getByRole('group', { name: row }).getByRole('button', { name: 'Duplicate' }).click();
+    for (const name of added) assert.equal(await page.getByRole('group', { name }).count(), 1);
   }
-  assert.equal(await page.getByRole('group', { name: 'Host hv1000000001' }).count(), 1);
-  assert.equal(await page.getByRole('group', { name: 'Host hv1000000002' }).count(), 1);
-  assert.equal(await page.getByRole('group', { name: 'VM dc1000000001' }).count(), 1);
   const took = performance.now() - begin;
   t.diagnostic(`${Math.round(took)} ms`);
   assert.ok(took < 20_000, `${took} ms`);
@@ -306,8 +307,7 @@ test('a billion of anything does not stop the page, nor does adding to it', asyn
 });
 
 test('quantities say what they were read as, and are questioned where they may be another', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openPlan(page);
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), HOSTS);
   const told = async (input) => page.locator(`#${(await input.getAttribute('aria-describedby')).split(' ')[0]}`).innerText();
   const memory = page.getByRole('group', { name: 'Host hv01' }).getByLabel('Memory', { exact: true });
   await memory.fill('131072');
@@ -321,7 +321,7 @@ test('quantities say what they were read as, and are questioned where they may b
   await memory.fill('1 024 GiB');
   await memory.blur();
   assert.equal(await memory.inputValue(), '1024 GiB');
-  const speed = page.getByRole('textbox', { name: 'Link speed' });
+  const speed = await openField(page, 'setting-network-linkGigabitsPerSecond');
   await speed.fill('1 GB');
   assert.match(await told(speed), /Gbit\/s or GB\/s/);
   for (const [text, expect] of [['1 GB/s', '8 Gbit/s'], ['10GbE', '10 Gbit/s'], ['100 MB/s', '800 Mbit/s'], ['100 Mb/s', '100 Mbit/s']]) {
@@ -335,7 +335,7 @@ test('quantities say what they were read as, and are questioned where they may b
 test('all plans are saved as one file, deleted after a question, and opened again', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const { page, problems } = await openPage(context, served);
+  const { page, problems } = await openPage(context, served, HOSTS);
   await page.evaluate(() => { navigator.storage.persist = async () => { globalThis.asked = (globalThis.asked ?? 0) + 1; return true; }; });
   await name(page).fill('First');
   await page.waitForFunction((key) => localStorage.getItem(key)?.includes('First'), PLAN);
@@ -359,12 +359,12 @@ test('all plans are saved as one file, deleted after a question, and opened agai
   await dialog.getByRole('button', { name: 'Delete all permanently, including the open plan' }).click();
   await page.getByText('Deleted all plans from this browser.').waitFor();
   assert.equal(await stored(page), null);
-  await page.getByText('Any 1 of 12 hosts can fail').first().waitFor();
+  await page.locator('#view.is-start').waitFor();
 
-  await page.locator('input[type=file]').setInputFiles(file);
+  await page.locator('.menu input[type=file]').setInputFiles(file);
   await page.getByText(/Added \d+ plans? to the saved versions/).waitFor();
   await open();
   await dialog.getByRole('button', { name: /^Open: First of all/ }).click();
-  await page.waitForFunction(() => document.querySelector('#plan-name').value === 'First of all');
+  await page.waitForFunction(() => document.title.startsWith('First of all'));
   assert.deepEqual(problems, []);
 });

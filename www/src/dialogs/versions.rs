@@ -1,6 +1,6 @@
 //! The dialog that lists the plans and versions saved in this browser.
 
-use headroom::base::words::counted;
+use headroom::base::words::{capitalised, counted};
 use headroom::format::plans;
 use yew::prelude::*;
 
@@ -220,7 +220,7 @@ fn VersionRow(props: &VersionRowProps) -> Html {
     html! {
         <tr>
             <th scope="row">{ name }</th>
-            <td>{ &what }</td>
+            <td>{ capitalised(reason) }<small>{ time }</small></td>
             <td>
                 <button type="button" onclick={open} aria-label={label("Open")}>{ "Open" }</button>{ " " }
                 <button type="button" onclick={save} aria-label={label("Save")}>{ "Save" }</button>{ " " }

@@ -174,7 +174,12 @@ fn origin(props: &FieldInputProps) -> Html {
             <button type="button" class="reset" title={label.clone()} aria-label={label}
                 onclick={sends(&props.dispatch, reset)}>{ Icon::Undo.html() }</button>
         }
-    } else if props.shown.text == "not specified" {
+    } else if !props
+        .shown
+        .text
+        .contains(|letter: char| letter.is_ascii_digit())
+    {
+        // A word such as “not limited” needs no mark.
         Html::default()
     } else {
         html! { <span class="default-mark" title={props.source()}>{ mark(origin) }</span> }

@@ -52,10 +52,10 @@ pub fn FieldList(props: &FieldListProps) -> Html {
         let is_expanded = is_expanded.clone();
         Callback::from(move |_: MouseEvent| is_expanded.set(!*is_expanded))
     };
-    let label = match (*is_expanded, groups.is_empty()) {
-        (true, _) => "Fewer settings".to_owned(),
-        (false, true) => format!("Show settings ({folded})"),
-        (false, false) => format!("More settings ({folded})"),
+    let label = if *is_expanded {
+        "Fewer settings".to_owned()
+    } else {
+        format!("More settings ({folded})")
     };
     html! {
         <div class="field-list">

@@ -254,7 +254,7 @@ fn Together(props: &TogetherProps) -> Html {
     let set = Edit::SetAll(groups, props.rows.clone(), path, (*text).clone());
     html! {
         <details class="together">
-            <summary>{ format!("Change all {}", count(props.rows.len() as u64)) }</summary>
+            <summary>{ format!("Change all {} rows", count(props.rows.len() as u64)) }</summary>
             <span>
                 <select aria-label="Field to change" onchange={choose}>
                     { for paths.iter().map(what) }

@@ -38,7 +38,7 @@ pub static PANELS: [Panel; 10] = [
     Panel {
         route: STORAGE,
         title: "Type and capacity",
-        subtitle: "The storage that contains the VM disks.",
+        subtitle: "The main datastore or pool.",
         common: &[
             "storage.kind",
             "storage.protection",
@@ -69,10 +69,10 @@ pub static PANELS: [Panel; 10] = [
         common: &[
             "network.linkGigabitsPerSecond",
             "network.links",
-            "network.sharePercent",
             "network.concurrent",
         ],
         more: &[
+            "network.sharePercent",
             "network.mtuBytes",
             "network.downtimeLimitMilliseconds",
             "policy.processorCompatibility",
@@ -98,7 +98,7 @@ pub static PANELS: [Panel; 10] = [
     Panel {
         route: POLICY,
         title: "Failover",
-        subtitle: "What the cluster must survive, and how it restarts VMs.",
+        subtitle: "The failures to survive, and how VMs restart.",
         common: &[
             "policy.tolerate",
             "policy.failureUnit",
@@ -140,7 +140,11 @@ pub static PANELS: [Panel; 10] = [
         route: POLICY,
         title: "Operations",
         subtitle: "Patching and repair times, used for the patch window and yearly downtime.",
-        common: &[],
+        common: &[
+            "operations.patchesPerYear",
+            "operations.patchMinutes",
+            "operations.repairHours",
+        ],
         more: &[],
         prefix: Some("operations."),
     },
@@ -148,7 +152,7 @@ pub static PANELS: [Panel; 10] = [
         route: POLICY,
         title: "Costs",
         subtitle: "Prices of licenses, electricity and downtime, used to compare purchases.",
-        common: &[],
+        common: &["costs.currency", "costs.outageHour", "costs.coreYear"],
         more: &[],
         prefix: Some("costs."),
     },

@@ -1,6 +1,7 @@
 //! The Import notes tab: the findings that affect a check, and the other remarks of the import.
 
 use headroom::base::Status;
+use headroom::base::code::HA_IS_OFF;
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, list, verb};
 use headroom::model::{CheckKind, ImportNote, NoteResult};
@@ -24,20 +25,30 @@ pub fn notes(page: Page<'_>) -> Html {
         open.iter()
             .any(|(_, note)| action_in(remark, note).is_some())
     };
-    let others: Vec<&String> = remarks.iter().filter(|remark| !is_note(remark)).collect();
-    let first = if !open.is_empty() {
-        let number = open.len() as u64;
+    // An import stores this finding in the policy, not in a note.
+    let is_imported = !(notes.is_empty() && remarks.is_empty());
+    let is_ha_off = is_imported && page.model.plan().policy.ha_enabled == Some(false);
+    let is_about_ha = |remark: &String| is_ha_off && remark.starts_with(&format!("E{HA_IS_OFF}"));
+    let others = remarks
+        .iter()
+        .filter(|one| !is_note(one) && !is_about_ha(one));
+    let others: Vec<&String> = others.collect();
+    let number = open.len() as u64 + u64::from(is_ha_off);
+    let first = if number > 0 {
         let title = format!(
             "{} {} the status",
             counted(number, "note", "notes"),
             verb(number, "affect")
         );
         html! {
-            <Card {title} subtitle="They are saved with the cluster, and are part of its links and reports.">
-                <ul class="note-list">{ for open.iter().map(|(at, one)| note(page, *at, one, remarks)) }</ul>
+            <Card {title} subtitle="Such notes are saved with the cluster, and are part of its links and reports.">
+                <ul class="note-list">
+                    { for is_ha_off.then(|| ha_is_off(page)) }
+                    { for open.iter().map(|(at, one)| note(page, *at, one, remarks)) }
+                </ul>
             </Card>
         }
-    } else if notes.is_empty() && remarks.is_empty() {
+    } else if !is_imported {
         let import = html! {
             <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Import an export" }</button>
         };
@@ -118,6 +129,20 @@ fn resolution(check: CheckKind) -> (&'static str, &'static str, Target) {
             "Open the VMs",
             Target::View("plan/vms"),
         ),
+    }
+}
+
+fn ha_is_off(page: Page<'_>) -> Html {
+    let setting = Target::Field(Field::Setting("policy.haEnabled"));
+    html! {
+        <li>
+            { icon(Status::Broken) }
+            <div>
+                <h3>{ "The HA check fails" }</h3>
+                <p>{ "HA is off, so no VM restarts after a host failure." }</p>
+                <p class="soft">{ "Enable HA in your cluster, and then here. " }{ page.link_to(setting, "Open the HA setting") }</p>
+            </div>
+        </li>
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use headroom::base::words::counted;
-use headroom::model::{HostGroup, Plan, Power, Priority, VmGroup};
+use headroom::model::{HostGroup, Plan, Power, VmGroup};
 use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ use crate::state::{Action, Edit, Field, Groups, Notice, Path, cells, has_titles}
 pub fn summary_headers(groups: Groups) -> [&'static str; 3] {
     match groups {
         Groups::Hosts => ["Host reserve", "Location", "State"],
-        Groups::Vms => ["Runs on", "After a failure", "Rules"],
+        Groups::Vms => ["Runs on", "HA priority", "Rules"],
     }
 }
 
@@ -58,10 +58,8 @@ fn vm_summary(vm: &VmGroup) -> [String; 3] {
     };
     let restart = match vm.priority {
         _ if vm.power == Power::Stopped => "Stopped",
-        _ if !vm.restarts() => "Does not restart",
-        Priority::High => "Restarts first",
-        Priority::Low => "Restarts last",
-        _ => "Restarts",
+        _ if !vm.restarts() => "No restart",
+        priority => priority.word().label,
     };
     let rules = vm.rules.iter().chain(&vm.anti_affinity).chain(&vm.affinity);
     [runs_on, restart.to_owned(), joined(rules)]

@@ -8,6 +8,7 @@ use super::field_list::FieldList;
 use super::inputs::Inputs;
 use super::layout::{self, PANELS, Panel, Tier, tier};
 use super::search;
+use super::targets::{NOTES, settles};
 use crate::kit::names::without_domain;
 use crate::kit::{Card, Icon, check_state, sends};
 use crate::page::{Opened, Page, to_input};
@@ -64,11 +65,15 @@ pub fn check_result(page: Page<'_>, kind: CheckKind) -> Html {
     let Some(check) = checks.find(|check| check.kind == kind) else {
         return Html::default();
     };
+    let link = settles(page.model.plan(), check).filter(|(_, target)| *target == NOTES);
     html! {
         <p class="card check-result">
             <b>{ format!("{} check", check.label()) }</b>
             { check_state(check.state) }
-            <span>{ without_domain(page.model.answered_plan(), &check.reason()) }</span>
+            <span>
+                { without_domain(page.model.answered_plan(), &check.reason()) }
+                { for link.map(|(text, target)| html! { <>{ " " }{ page.link_to(target, text) }</> }) }
+            </span>
         </p>
     }
 }

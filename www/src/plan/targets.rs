@@ -18,7 +18,8 @@ pub enum Target {
 /// The text and the target of a link.
 type Link = (&'static str, Target);
 
-const NOTES: Target = Target::View("plan/notes");
+/// The Import notes tab.
+pub const NOTES: Target = Target::View("plan/notes");
 
 /// The key of the view that contains a field.
 pub fn route_of(field: Field) -> &'static str {

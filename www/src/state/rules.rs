@@ -17,10 +17,15 @@ pub enum RuleId {
 /// A rule with its effective values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rule {
+    /// Where the plan stores it.
     pub id: RuleId,
+    /// The name of the rule or the group.
     pub name: String,
+    /// Whether its VMs run together or separately.
     pub kind: RuleKind,
+    /// What its VMs share, or must not share.
     pub by: FailureUnit,
+    /// Whether it applies even if a VM must stay down for it.
     pub is_hard: bool,
     /// The positions of its VMs in [`Plan::vms`].
     pub members: Vec<usize>,

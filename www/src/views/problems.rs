@@ -47,11 +47,13 @@ fn grouped<'a>(problems: impl Iterator<Item = &'a ProblemText>) -> Vec<Group<'a>
     groups
 }
 
-/// The list for a view. Errors appear on every view, and warnings where the plan is edited or checked.
+/// The list for a view. Errors appear on every view. Warnings appear folded in the inventory, on
+/// the overview and with the checks.
 pub fn problems(page: Page<'_>, view: &str) -> Html {
     let (plan, typed) = (page.model.plan(), page.model.typed());
     let is_inventory = routes::find(view).is_some_and(|route| route.section == Section::Inventory);
-    let has_warnings = (is_inventory && view != "plan/notes") || view == "checks";
+    let has_warnings =
+        (is_inventory && view != "plan/notes") || ["overview", "checks"].contains(&view);
     let shown = page.model.problems().iter();
     let groups = grouped(shown.filter(|problem| problem.is_error || has_warnings));
     // An empty plan has its own empty states.
@@ -72,7 +74,7 @@ pub fn problems(page: Page<'_>, view: &str) -> Html {
     );
     let is_blocking = errors + typed.len() > 0;
     let invalid = |typed: &Typed| {
-        html! { <li>{ icon(Status::Broken) }<p>{ &typed.cause }{ " " }{ link(page, typed.field) }</p></li> }
+        html! { <li>{ icon(Status::Broken) }<p>{ &typed.cause }{ " " }{ link(page, typed.field, false) }</p></li> }
     };
     html! {
         <section id="problems" class={classes!("card", "no-print", is_blocking.then_some("is-blocking"))} aria-label="Plan problems">
@@ -98,7 +100,7 @@ fn item(page: Page<'_>, group: &Group<'_>) -> Html {
         html! {
             <p>
                 { (*text).to_owned() }
-                { for links.map(|field| html! { <>{ " " }{ link(page, *field) }</> }) }
+                { for links.map(|field| html! { <>{ " " }{ link(page, *field, fields.len() > 1) }</> }) }
                 if fields.len() > MAX_LISTED {
                     { format!(" and {} more", count((fields.len() - MAX_LISTED) as u64)) }
                 }
@@ -120,15 +122,16 @@ fn item(page: Page<'_>, group: &Group<'_>) -> Html {
     }
 }
 
-/// A link to a field, named after its host, VM, pool, service or rule.
-fn link(page: Page<'_>, field: Field) -> Html {
+/// A link to a field, with the name of its host, VM, pool, service or rule. In a list of several
+/// links, the name is the whole text.
+fn link(page: Page<'_>, field: Field, is_listed: bool) -> Html {
     let owner = owner(page.model.plan(), field).filter(|name| !name.is_empty());
-    let label = owner.map(|name| format!("Go to field of {name}"));
-    html! {
-        <button type="button" class="plain" aria-label={label} onclick={page.to_input(field)}>
-            { owner.map_or("Go to field", String::as_str).to_owned() }
-        </button>
-    }
+    let text = match owner {
+        Some(name) if is_listed => name.clone(),
+        Some(name) => format!("Go to field of {name}"),
+        None => "Go to field".to_owned(),
+    };
+    html! { <button type="button" class="plain" onclick={page.to_input(field)}>{ text }</button> }
 }
 
 fn owner(plan: &Plan, field: Field) -> Option<&String> {

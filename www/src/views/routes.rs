@@ -270,7 +270,7 @@ pub static ROUTES: [Route; 31] =
             )
             .letter('p'),
         Route::new("plan/vms", Inventory, "VMs", plan::vms).heading(
-            "Which VMs does it run?",
+            "Which VMs does the cluster run?",
             "A row with a count stands for that many identical VMs.",
         ),
         Route::new("plan/storage", Inventory, "Storage", plan::storage).heading(
@@ -283,7 +283,7 @@ pub static ROUTES: [Route; 31] =
         ),
         Route::new("plan/policy", Inventory, "Policy", plan::policy).heading(
             "What must the cluster survive?",
-            "The failover target, its limits and how the cluster is operated.",
+            "Fields that you leave empty use the default shown in gray.",
         ),
         Route::new("plan/notes", Inventory, "Import notes", plan::notes).heading(
             "What did the import find?",

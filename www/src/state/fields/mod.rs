@@ -14,6 +14,7 @@ use headroom::settings::value::{Kind, NO_YES, Value, Word};
 use headroom::settings::{
     COSTS, HasSettings, NETWORK, OPERATIONS, Origin, POLICY, STORAGE, fields,
 };
+use headroom::units::{Memory, fixed};
 
 use crate::report::InputPlace;
 
@@ -92,12 +93,20 @@ fn rounded(kind: Kind, value: Value<'_>) -> Option<String> {
     const GIB: u64 = 1 << 30;
     let bytes = match (kind, value) {
         (Kind::Memory, Value::Number(kib)) => kib.checked_mul(1024)?,
-        (Kind::Disk, Value::Number(bytes)) if bytes % 100_000_000 != 0 => bytes,
+        (Kind::Disk, Value::Number(bytes)) if !bytes.is_multiple_of(100_000_000) => bytes,
         _ => return None,
     };
     let gib = bytes.checked_add(GIB / 2)? / GIB;
     let is_close = gib >= 10 || bytes.abs_diff(gib * GIB) <= bytes / 100;
-    (bytes % (GIB / 4) != 0 && is_close).then(|| format!("{gib} GiB"))
+    (!bytes.is_multiple_of(GIB / 4) && is_close).then(|| format!("{gib} GiB"))
+}
+
+/// At least 1 GiB of memory, with one decimal below 10 GiB and none above.
+fn estimate(kib: u64) -> Option<String> {
+    let gib = Memory::from_kib(kib).gib();
+    let is_round = kib.is_multiple_of(1 << 20);
+    let number = fixed(gib, usize::from(gib < 10.0));
+    (gib > 1.0 && !is_round).then(|| format!("{} GiB", number.trim_end_matches(".0")))
 }
 
 impl Shown {
@@ -119,7 +128,11 @@ impl Shown {
         } else {
             field.text(setting.value)
         };
-        let rounded = rounded(field.kind, setting.value);
+        let rounded = match (field.kind, setting.value) {
+            // A calculated default, such as a host reserve of 6.375 GiB, is an estimate.
+            (Kind::Memory, Value::Number(kib)) if setting.is_default() => estimate(kib),
+            (kind, value) => rounded(kind, value),
+        };
         Shown {
             exact: rounded.is_some().then(|| text.clone()),
             text: rounded.unwrap_or(text),
@@ -389,7 +402,6 @@ impl Field {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use headroom::units::Memory;
 
     #[test]
     fn imported_memory_is_shown_in_whole_gib() {
