@@ -99,7 +99,17 @@ fn headline(both: &[Side; 2]) -> String {
     }
 }
 
+/// A total in whole GiB. Small totals are exact, because rounding would distort them.
+fn total_memory(memory: Memory) -> String {
+    const GIB: u64 = 1 << 20;
+    if memory < Memory::from_gib(100) {
+        return exact_memory(memory);
+    }
+    format!("{} GiB", count(memory.kib().saturating_add(GIB / 2) / GIB))
+}
+
 /// The value of a row for one plan.
+#[derive(PartialEq)]
 enum Figure {
     Text(Cell),
     Count(u64),
@@ -111,7 +121,7 @@ impl Figure {
         match self {
             Figure::Text(cell) => cell.clone(),
             Figure::Count(number) => count(*number).into(),
-            Figure::Memory(memory) => exact_memory(*memory).into(),
+            Figure::Memory(memory) => total_memory(*memory).into(),
         }
     }
 
@@ -123,7 +133,7 @@ impl Figure {
             }
             (Figure::Memory(before), Figure::Memory(now)) => {
                 let by = now.kib().abs_diff(before.kib());
-                (now < before, exact_memory(Memory::from_kib(by)))
+                (now < before, total_memory(Memory::from_kib(by)))
             }
             _ => return String::new(),
         };
@@ -188,7 +198,7 @@ fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     let rows = rows.iter().filter_map(|(head, show)| {
         let [before, now] = both.each_ref().map(show);
         let cells = [before.cell(), now.cell()];
-        let is_shown = cells[0] != cells[1] || *head == VERDICT;
+        let is_shown = before != now || *head == VERDICT;
         let change = now.change_since(&before);
         let [then, since] = cells;
         is_shown.then(|| vec![Cell::from(*head), then, since, change.into()])
