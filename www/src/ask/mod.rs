@@ -15,6 +15,8 @@
 //! | [`texts`] | Links, plan files and exports |
 //! | [`inventory`] | Import previews and imports |
 //! | [`migration`] | The calculator, the times of all VMs and the patch window |
+//! | [`collect`] | The scripts that collect an inventory |
+//! | [`size`] | The hosts that a new cluster needs |
 //! | [`learn`] | Calibration from migration logs |
 //! | [`fleet`] | The status of each cluster in an inventory |
 //!
@@ -27,6 +29,7 @@
 
 pub mod assess;
 pub mod carry;
+pub mod collect;
 pub mod deepen;
 pub mod desk;
 pub mod fixes;
@@ -38,6 +41,8 @@ pub mod migration;
 pub mod pairs;
 pub mod proposal_link;
 pub mod tables;
+pub mod size;
+mod tables;
 pub mod texts;
 pub mod topics;
 
@@ -186,6 +191,8 @@ questions! {
     topics::Compare,
     texts::ToExport,
     fixes::ToScript,
+    collect::Script,
+    size::Size,
     learn::Learn,
     migration::EstimateVm,
     migration::AllVmTimes,

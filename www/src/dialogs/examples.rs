@@ -9,7 +9,7 @@ use crate::kit::Dialog;
 use crate::state::open::Refusal;
 use crate::state::{Action, Notice, example};
 
-/// The list of examples: each opens in place of the plan.
+/// The dialog. Opening an example is one undoable step.
 #[component]
 pub fn Examples(about: &AboutPlan) -> Html {
     let row = |one: &'static example::Example| {
@@ -26,17 +26,16 @@ pub fn Examples(about: &AboutPlan) -> Html {
             on_close.emit(());
         });
         html! {
-            <p>
+            <li>
                 <button type="button" class="plain" {onclick}>{ one.title }</button>
-                <br />
-                <span class="soft">{ one.shows }</span>
-            </p>
+                <small>{ one.shows }</small>
+            </li>
         }
     };
     html! {
-        <Dialog title="Examples" on_close={&about.on_close}>
-            <p>{ "An example replaces the open plan. Undo restores your plan." }</p>
-            { for example::OTHERS.iter().map(row) }
+        <Dialog title="Examples" class="examples" on_close={&about.on_close}>
+            <p class="soft">{ "An example replaces the open cluster. You can undo it." }</p>
+            <ul>{ for example::EXAMPLES.iter().map(row) }</ul>
             <form method="dialog"><button>{ "Close" }</button></form>
         </Dialog>
     }

@@ -1,4 +1,4 @@
-//! The example plans. The first visit shows a typical consolidation of 120 VMs on 12 hosts.
+//! The example plans. The main one is a typical consolidation of 120 VMs on 12 hosts.
 //!
 //! Its sizes give an instructive result: it survives any one host failure, and all but a few pairs.
 
@@ -8,28 +8,28 @@ use headroom::format::document;
 use headroom::model::{Plan, PlatformId};
 
 const NAME: &str = "Example: 120 virtual servers on 12 hosts";
-const OPENED: &str = include_str!("../../../examples/plans/120-servers-on-12-hosts.json");
+const MAIN: &str = include_str!("../../../examples/plans/120-servers-on-12-hosts.json");
 
-/// The evaluated example: never an empty form.
+/// The example that the start page links to.
 pub fn plan() -> Plan {
-    document::decode(OPENED).unwrap_or_else(|_| Plan::empty("", PlatformId::HyperV2022))
+    document::decode(MAIN).unwrap_or_else(|_| Plan::empty("", PlatformId::HyperV2022))
 }
 
-/// Whether a plan is the example still: under another name, or with something tried out in it.
+/// Whether a plan is the main example, even if it is renamed or has more hosts and VMs.
 pub fn is_in(shown: &Plan) -> bool {
     static EXAMPLE: LazyLock<Plan> = LazyLock::new(plan);
-    // The name first: the example need not be read for the first view.
+    // Comparing the name first avoids decoding the example.
     shown.name == NAME
         || shown.hosts.starts_with(&EXAMPLE.hosts) && shown.vms.starts_with(&EXAMPLE.vms)
 }
 
-/// An example beside the one that the page opens with.
+/// An entry of the Examples dialog.
 pub struct Example {
-    /// What links and workers call it.
+    /// The name of its file, which identifies it in requests.
     pub name: &'static str,
-    /// What people call it.
+    /// The title in the dialog.
     pub title: &'static str,
-    /// What there is to be seen.
+    /// What the example demonstrates.
     pub shows: &'static str,
     document: &'static str,
 }
@@ -46,27 +46,18 @@ macro_rules! example {
     };
 }
 
-/// Every other example.
-pub static OTHERS: [Example; 10] = [
+/// The examples, with the most common setups first.
+pub static EXAMPLES: [Example; 11] = [
+    Example {
+        name: "120-servers-on-12-hosts",
+        title: "120 virtual servers on 12 hosts",
+        shows: "A Hyper-V cluster that survives any one host failure, but not every pair",
+        document: MAIN,
+    },
     example!(
-        "zero-one-or-two-failures",
-        "Zero, one or two failures?",
-        "Four hosts on which the vendors' admission rules disagree"
-    ),
-    example!(
-        "ten-workloads-on-one-server",
-        "Ten workloads on one server",
-        "Consolidation turns ten servers into a single point of failure"
-    ),
-    example!(
-        "sixteen-nodes-2008",
-        "Sixteen nodes of 2008, a LUN for each VM",
-        "More VMs than drive letters, and no live migration"
-    ),
-    example!(
-        "sixteen-nodes-2008-r2",
-        "Sixteen nodes of 2008 R2, shared volumes",
-        "The same cluster one version later"
+        "three-nodes-with-ceph",
+        "Three nodes with Ceph",
+        "Proxmox VE with the capacity, quorum and storage to survive one host failure"
     ),
     example!(
         "two-nodes-with-their-own-disks",
@@ -79,6 +70,21 @@ pub static OTHERS: [Example; 10] = [
         "Each building has a copy of all data, and the witness is in a third"
     ),
     example!(
+        "nearly-full-pool",
+        "A pool that is nearly full",
+        "An XCP-ng rolling update that stalls if VMs return to their hosts only at the end"
+    ),
+    example!(
+        "zero-one-or-two-failures",
+        "Zero, one or two failures?",
+        "Four hosts on which the vendors' admission rules disagree"
+    ),
+    example!(
+        "ten-workloads-on-one-server",
+        "Ten workloads on one server",
+        "Consolidation turns ten servers into a single point of failure"
+    ),
+    example!(
         "guests-in-two-clusters",
         "A cluster of guests over two clusters of hosts",
         "Finance survives the failure of a whole cluster, and the shop uses a load balancer"
@@ -89,27 +95,26 @@ pub static OTHERS: [Example; 10] = [
         "A test setup in which a pass-through disk binds the VM to its host"
     ),
     example!(
-        "three-nodes-with-ceph",
-        "Three nodes with Ceph",
-        "Proxmox VE with the capacity, quorum and storage to survive one host failure"
+        "sixteen-nodes-2008",
+        "Sixteen nodes of 2008, a LUN for each VM",
+        "More VMs than drive letters, and no live migration"
     ),
     example!(
-        "nearly-full-pool",
-        "A pool that is nearly full",
-        "An XCP-ng rolling update that stalls if VMs return to their hosts only at the end"
+        "sixteen-nodes-2008-r2",
+        "Sixteen nodes of 2008 R2, shared volumes",
+        "The same cluster one version later"
     ),
 ];
 
-/// An example by its name; nothing if there is none.
+/// The example with this name.
 pub fn named(name: &str) -> Option<Plan> {
-    let example = OTHERS.iter().find(|example| example.name == name)?;
+    let example = EXAMPLES.iter().find(|example| example.name == name)?;
     document::decode(example.document).ok()
 }
 
-/// Every example: nothing of them is anybody's own plan.
+/// The plans of all examples.
 pub fn all() -> Vec<Plan> {
-    let others = OTHERS.iter().filter_map(|other| named(other.name));
-    [plan()].into_iter().chain(others).collect()
+    EXAMPLES.iter().filter_map(|one| named(one.name)).collect()
 }
 
 #[cfg(test)]
@@ -119,7 +124,7 @@ mod tests {
     use headroom::survival::Verdict;
 
     #[test]
-    fn the_example_is_known_by_its_name_or_by_what_is_in_it() {
+    fn the_example_is_recognized_by_its_name_or_content() {
         let mut plan = super::plan();
         assert_eq!(plan.name, super::NAME);
         plan.name = "Mine".to_owned();
@@ -130,7 +135,7 @@ mod tests {
 
     #[test]
     fn every_example_opens_without_errors() {
-        for example in &super::OTHERS {
+        for example in &super::EXAMPLES {
             let plan = super::named(example.name).expect(example.name);
             assert!(
                 headroom::validate::check(&plan).cluster.is_some(),
@@ -138,7 +143,7 @@ mod tests {
                 example.name
             );
         }
-        assert_eq!(super::all().len(), 1 + super::OTHERS.len());
+        assert_eq!(super::all().len(), super::EXAMPLES.len());
     }
 
     #[test]

@@ -26,7 +26,6 @@ mod start;
 mod topic;
 mod under_pointer;
 pub mod verdict;
-mod ways_in;
 
 use crate::page::{Page, to_input};
 pub use fixes::proposal_banner;

@@ -1,21 +1,34 @@
-//! The first visit.
+//! The first visit, and the ways to enter a cluster.
+
+mod description;
+mod exports;
+pub(super) mod inputs;
+mod quick_form;
+mod tasks;
+pub(super) mod vm_rows;
 
 use yew::prelude::*;
 
 use super::Page;
-use super::ways_in::ways_in;
+use crate::kit::{Icon, empty_state};
+use quick_form::QuickForm;
+pub use tasks::start;
 
-/// The three tasks of a first visit.
-pub fn start(page: Page<'_>) -> Html {
-    html! { <><h1>{ "Headroom" }</h1>{ page.link("overview", html! { "See an example" }) }</> }
-}
-
-/// The import and the quick form.
+/// The import beside the quick form.
 pub fn check_my_cluster(page: Page<'_>) -> Html {
-    ways_in(page)
+    html! {
+        <div class="start-ways">
+            { exports::card(page.dispatch) }
+            <QuickForm replaces_cluster={page.model.has_cluster()} dispatch={page.dispatch.clone()} />
+        </div>
+    }
 }
 
 /// What the overview shows below its heading for a plan without hosts and VMs.
 pub fn empty_plan(page: Page<'_>) -> Html {
-    ways_in(page)
+    let action = html! {
+        <a class="button primary" href="#/new" onclick={page.on_link("new")}>{ "Add hosts and VMs" }</a>
+    };
+    let text = "Import an export of your inventory, or describe the cluster in one short form.";
+    empty_state(Icon::Servers, "Start with your inventory", text, action)
 }

@@ -1,0 +1,119 @@
+//! Runs one sizing for each platform in the worker pool, and keeps the latest results.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use headroom::model::PlatformId;
+use yew::prelude::*;
+
+use crate::ask::size::{HostCount, Size};
+use crate::browser::worker::{Heard, ask_alone};
+use crate::kit::how::About;
+use crate::state::open::Refusal;
+
+/// The pause before a request starts. Canceling a running one ends its worker, which is too costly for each keystroke.
+const DELAY_MS: u32 = 150;
+
+/// A request with its result.
+#[derive(PartialEq)]
+pub struct Finished {
+    request: Size,
+    source: Option<About>,
+    outcome: Result<HostCount, Refusal>,
+}
+
+/// The latest result for each platform.
+#[derive(Default)]
+pub struct Results(Vec<Rc<Finished>>);
+
+impl Reducible for Results {
+    type Action = Finished;
+
+    fn reduce(self: Rc<Self>, new: Finished) -> Rc<Self> {
+        let mut all = self.0.clone();
+        all.retain(|old| old.request.platform != new.request.platform);
+        all.push(Rc::new(new));
+        Rc::new(Results(all))
+    }
+}
+
+/// What is shown for a platform.
+pub struct Column<'a> {
+    pub platform: PlatformId,
+    /// The latest result; `None`: there is none yet, or the inputs are invalid.
+    pub outcome: Option<&'a Result<HostCount, Refusal>>,
+    /// Whether the result for the current inputs is still being calculated.
+    pub is_pending: bool,
+}
+
+impl<'a> Column<'a> {
+    /// The latest result, if it is a design.
+    pub fn count(&self) -> Option<&'a HostCount> {
+        self.outcome?.as_ref().ok()
+    }
+}
+
+impl Results {
+    /// The state of each platform for these requests.
+    pub fn columns(
+        &self,
+        platforms: &[PlatformId],
+        requests: &[Size],
+        source: Option<&About>,
+    ) -> Vec<Column<'_>> {
+        let column = |&platform: &PlatformId| {
+            let request = requests.iter().find(|request| request.platform == platform);
+            let latest = request.and(self.0.iter().find(|one| one.request.platform == platform));
+            let is_current = latest
+                .is_some_and(|one| Some(&one.request) == request && one.source.as_ref() == source);
+            Column {
+                platform,
+                outcome: latest.map(|one| &one.outcome),
+                is_pending: request.is_some() && !is_current,
+            }
+        };
+        platforms.iter().map(column).collect()
+    }
+}
+
+/// A request, and the receiver of its result.
+#[derive(Properties, PartialEq)]
+pub struct JobProps {
+    pub request: Size,
+    /// The plan with the VMs, unless the request contains them.
+    pub source: Option<About>,
+    pub on_result: Callback<Finished>,
+}
+
+/// Runs a request and renders nothing. Changing or removing it cancels only this platform's work.
+#[component]
+pub fn Job(props: &JobProps) -> Html {
+    let on_result = props.on_result.clone();
+    use_effect_with(
+        (props.request.clone(), props.source.clone()),
+        move |inputs| {
+            let (request, source) = inputs.clone();
+            let job = Rc::new(RefCell::new(None));
+            let started = job.clone();
+            let timer = Timeout::new(DELAY_MS, move || {
+                let plan = source.as_ref().map(|source| source.0.clone());
+                started.replace(Some(ask_alone(
+                    request.clone(),
+                    plan.as_ref(),
+                    move |heard| {
+                        if let Heard::Answer(outcome) = heard {
+                            on_result.emit(Finished {
+                                request: request.clone(),
+                                source: source.clone(),
+                                outcome: outcome.unwrap_or_else(|| Err(Refusal::unanswered())),
+                            });
+                        }
+                    },
+                )));
+            });
+            move || drop((timer, job))
+        },
+    );
+    Html::default()
+}

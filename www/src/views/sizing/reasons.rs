@@ -1,0 +1,130 @@
+//! The reasons for the host counts: a chart of each resource's minimum, details and assumptions.
+
+use headroom::units::count;
+use yew::prelude::*;
+
+use super::jobs::Column;
+use crate::ask::size::{DETAILS, HostCount, Minimum};
+use crate::kit::Card;
+
+/// The most intervals on the axis.
+const MAX_TICKS: u64 = 6;
+
+/// The cards below the totals.
+pub fn cards(columns: &[Column<'_>]) -> Html {
+    let is_pending = columns.iter().any(|column| column.is_pending);
+    let counts: Vec<(&'static str, &HostCount)> = columns
+        .iter()
+        .filter_map(|column| Some((column.platform.facts().name, column.count()?)))
+        .collect();
+    let axis = Axis::up_to(counts.iter().map(|(_, one)| one.hosts).max().unwrap_or(1));
+    let legend = html! {
+        <ul class="sizing-legend caption">
+            <li class="is-limit">{ "Sets the count" }</li><li>{ "Needs fewer" }</li><li class="is-total">{ "Total" }</li>
+        </ul>
+    };
+    html! {
+        <div class={classes!("stack", "sizing-reasons", is_pending.then_some("is-pending"))}>
+            if counts.is_empty() {
+                <Card title="Why is there no result?">{ for columns.iter().map(|column| platform(column, axis)) }</Card>
+            } else {
+                <Card title="What sets the host count?" subtitle="The hosts that each resource needs, including those that may fail." actions={legend}>
+                    { axis.labels() }
+                    { for columns.iter().map(|column| platform(column, axis)) }
+                </Card>
+                { details(&counts) }
+            }
+        </div>
+    }
+}
+
+/// A scale of hosts from zero.
+#[derive(Clone, Copy)]
+struct Axis {
+    step: u64,
+    end: u64,
+}
+
+impl Axis {
+    fn up_to(hosts: u64) -> Axis {
+        let steps = (0..6).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
+        let step = { steps }
+            .find(|step| step * MAX_TICKS >= hosts)
+            .unwrap_or(hosts);
+        Axis {
+            step,
+            end: hosts.max(1).next_multiple_of(step),
+        }
+    }
+
+    fn position(self, hosts: u64) -> String {
+        format!("{:.1}%", hosts as f64 * 100.0 / self.end as f64)
+    }
+
+    fn labels(self) -> Html {
+        let label = |tick: u64| {
+            let hosts = tick * self.step;
+            html! { <text x={self.position(hosts)} y="12">{ count(hosts) }</text> }
+        };
+        html! {
+            <div class="sizing-bar sizing-axis caption" aria-hidden="true">
+                <span>{ "Resource" }</span><svg>{ for (0..=self.end / self.step).map(label) }</svg><span>{ "Hosts" }</span>
+            </div>
+        }
+    }
+}
+
+fn platform(column: &Column<'_>, axis: Axis) -> Html {
+    let body = match column.outcome {
+        None => return Html::default(),
+        Some(Err(refusal)) => {
+            html! { <p class="error">{ format!("{} {}", refusal.cause, refusal.action) }</p> }
+        }
+        Some(Ok(one)) => html! {
+            <>
+                <ul>{ for one.minimums.iter().map(|minimum| bar(minimum, one, axis)) }</ul>
+                <p class="soft">{ &one.explanation }</p>
+            </>
+        },
+    };
+    html! { <div class="sizing-minimums"><h3>{ column.platform.facts().name }</h3>{ body }</div> }
+}
+
+fn bar(minimum: &Minimum, design: &HostCount, axis: Axis) -> Html {
+    let is_limit =
+        minimum.hosts == design.hosts || minimum.resource.eq_ignore_ascii_case(&design.set_by);
+    let total = axis.position(design.hosts);
+    html! {
+        <li class={classes!("sizing-bar", is_limit.then_some("is-limit"))}>
+            <span>{ &minimum.resource }</span>
+            <svg aria-hidden="true">
+                <rect y="4" width={axis.position(minimum.hosts)} height="14" rx="4" />
+                <line x1={total.clone()} x2={total} y2="100%" />
+            </svg>
+            <span>{ count(minimum.hosts) }<span class="hidden">{ " hosts" }</span></span>
+        </li>
+    }
+}
+
+fn details(counts: &[(&'static str, &HostCount)]) -> Html {
+    let row = |(name, one): &(&'static str, &HostCount)| {
+        html! { <tr><th scope="row">{ *name }</th>{ for one.details.iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+    };
+    let mut assumptions: Vec<&String> = Vec::new();
+    for assumption in counts.iter().flat_map(|(_, one)| &one.assumptions) {
+        if !assumptions.contains(&assumption) {
+            assumptions.push(assumption);
+        }
+    }
+    html! {
+        <Card title="Details and assumptions" class="sizing-details">
+            <div class="table" role="region" aria-label="Details by platform" tabindex="0">
+                <table>
+                    <thead><tr><th scope="col">{ "Platform" }</th>{ for DETAILS.map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
+                    <tbody>{ for counts.iter().map(row) }</tbody>
+                </table>
+            </div>
+            <ul class="soft">{ for assumptions.into_iter().map(|text| html! { <li>{ text }</li> }) }</ul>
+        </Card>
+    }
+}

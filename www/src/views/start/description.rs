@@ -1,0 +1,187 @@
+//! The content of the quick form, and the plan that it describes.
+
+use headroom::model::bounds::MAX_HOSTS;
+use headroom::model::{HostGroup, Plan, PlatformId, StorageKind};
+use headroom::settings::host::host_reserve;
+use headroom::units::{DiskSpace, Memory, parse_disk_space};
+
+use super::inputs::{self, Errors};
+use super::vm_rows::{self, Row};
+
+/// The ids of the inputs.
+pub mod id {
+    pub const PLATFORM: &str = "quick-platform";
+    pub const HOSTS: &str = "quick-hosts";
+    pub const MEMORY: &str = "quick-memory";
+    pub const CORES: &str = "quick-cores";
+    pub const DRIVES: &str = "quick-drives";
+    pub const DRIVE_SIZE: &str = "quick-drive-size";
+}
+
+const MAX_DRIVES: u32 = 1_000;
+const TERABYTE: DiskSpace = DiskSpace::from_gigabytes(1_000);
+const MAX_DRIVE_SIZE: DiskSpace = TERABYTE.times(500);
+
+/// A cluster as the user has typed it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Description {
+    /// It has no default, because the platform decides reserves, quorum and restart behavior.
+    pub platform: Option<PlatformId>,
+    pub hosts: String,
+    pub memory: String,
+    pub cores: String,
+    /// The storage type that the user has chosen; see [`Description::storage`].
+    pub chosen_storage: Option<StorageKind>,
+    pub drives: String,
+    pub drive_size: String,
+    pub vms: Vec<Row>,
+}
+
+impl Default for Description {
+    fn default() -> Description {
+        Description {
+            platform: None,
+            hosts: "3".to_owned(),
+            memory: "256".to_owned(),
+            cores: "32".to_owned(),
+            chosen_storage: None,
+            // The core assumes the same number of Ceph OSDs for a plan without drives.
+            drives: "4".to_owned(),
+            drive_size: "3.84".to_owned(),
+            vms: vm_rows::presets([""; 3]),
+        }
+    }
+}
+
+impl Description {
+    /// The storage types that suit the platform. The first one is the default.
+    pub fn storage_choices(&self) -> Vec<StorageKind> {
+        let Some(platform) = self.platform else {
+            return Vec::new();
+        };
+        let facts = platform.facts();
+        if let Some(implied) = facts.implied_storage {
+            return vec![implied.value];
+        }
+        let replicates = matches!(
+            platform,
+            PlatformId::Proxmox | PlatformId::KvmPacemaker | PlatformId::XcpNg | PlatformId::Ganeti
+        );
+        let replicated = replicates.then_some(StorageKind::Replicated);
+        [
+            &[StorageKind::External],
+            facts.storages,
+            replicated.as_slice(),
+        ]
+        .concat()
+    }
+
+    /// The chosen storage type if it suits the platform, and otherwise the default.
+    pub fn storage(&self) -> Option<StorageKind> {
+        let choices = self.storage_choices();
+        let chosen = self.chosen_storage.filter(|kind| choices.contains(kind));
+        chosen.or(choices.first().copied())
+    }
+
+    /// Whether the storage pools the drives of the hosts.
+    pub fn has_drives(&self) -> bool {
+        self.storage()
+            .is_some_and(|kind| kind.is_on_hosts() && kind != StorageKind::Replicated)
+    }
+
+    /// The memory that the platform and its storage take from each host, if the hosts are valid.
+    pub fn host_reserve(&self) -> Option<Memory> {
+        let plan = self.without_vms(&mut Errors::default())?;
+        Some(host_reserve(&plan, plan.hosts.first()?).value)
+    }
+
+    /// The plan, or the errors of all inputs.
+    pub fn plan(&self) -> Result<Plan, Errors> {
+        let mut errors = Errors::default();
+        let plan = self.without_vms(&mut errors);
+        let host_memory = inputs::host_memory(&self.memory).ok();
+        let vms = vm_rows::parse(&self.vms, host_memory, &mut errors);
+        match plan {
+            Some(plan) if errors.first().is_none() => Ok(Plan { vms, ..plan }),
+            _ => Err(errors),
+        }
+    }
+
+    fn without_vms(&self, errors: &mut Errors) -> Option<Plan> {
+        let platform = self.platform.ok_or_else(|| "Select a platform.".to_owned());
+        let platform = errors.check(id::PLATFORM, platform);
+        let count = errors.check(id::HOSTS, inputs::whole(&self.hosts, 1..=MAX_HOSTS as u32));
+        let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
+        let cores = errors.check(id::CORES, inputs::processors(&self.cores));
+        let mut plan = Plan::empty("My cluster", platform?);
+        plan.storage.kind = self.storage();
+        if self.has_drives() {
+            let drives = errors.check(id::DRIVES, inputs::whole(&self.drives, 1..=MAX_DRIVES));
+            let size = errors.check(id::DRIVE_SIZE, drive_size(&self.drive_size));
+            (plan.storage.drives, plan.storage.drive_size) = (Some(drives?), Some(size?));
+        }
+        plan.hosts.push(HostGroup {
+            count: count?,
+            ..HostGroup::new("host01", memory?, cores?)
+        });
+        Some(plan)
+    }
+}
+
+fn drive_size(text: &str) -> Result<DiskSpace, String> {
+    let sizes = DiskSpace::from_gigabytes(1)..=MAX_DRIVE_SIZE;
+    let size = parse_disk_space(text, TERABYTE)
+        .ok()
+        .filter(|size| sizes.contains(size));
+    size.ok_or_else(|| format!("Enter a size up to {MAX_DRIVE_SIZE}, such as 3.84 TB or 960 GB."))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn on(platform: PlatformId) -> Description {
+        Description {
+            platform: Some(platform),
+            vms: vm_rows::presets(["10", "", "1"]),
+            ..Description::default()
+        }
+    }
+
+    #[test]
+    fn every_offered_storage_gives_a_valid_plan() {
+        for platform in PlatformId::all() {
+            for kind in on(platform).storage_choices() {
+                let mut description = on(platform);
+                description.chosen_storage = Some(kind);
+                let plan = description.plan().expect("valid inputs");
+                assert_eq!((plan.storage_kind(), plan.foreign_storage()), (kind, None));
+                assert_eq!((plan.vms.len(), plan.vm_count()), (2, 11));
+                let checked = headroom::validate::check(&plan);
+                assert!(checked.cluster.is_some(), "{:?}", checked.problems);
+            }
+        }
+    }
+
+    #[test]
+    fn a_platform_that_implies_its_storage_overrides_the_choice() {
+        for (platform, implied) in [
+            (PlatformId::NutanixAhv, StorageKind::Nutanix),
+            (PlatformId::AzureLocal, StorageKind::StorageSpacesDirect),
+        ] {
+            let mut description = on(platform);
+            description.chosen_storage = Some(StorageKind::External);
+            assert_eq!(description.storage(), Some(implied));
+            assert!(description.has_drives());
+        }
+    }
+
+    #[test]
+    fn rows_with_the_same_memory_get_distinct_names() {
+        let mut description = on(PlatformId::Proxmox);
+        description.vms.push(["3", "4", "8"].map(str::to_owned));
+        let plan = description.plan().expect("valid inputs");
+        let names: Vec<&str> = plan.vms.iter().map(|vm| vm.name.as_str()).collect();
+        assert_eq!(names, ["vm-4g-01", "vm-64g-01", "vm-4g-11"]);
+    }
+}

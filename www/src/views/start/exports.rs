@@ -1,0 +1,97 @@
+//! The card that opens an inventory export and explains how to get one.
+
+use yew::prelude::*;
+
+use crate::ask::collect::Script;
+use crate::browser::page::pick_files;
+use crate::browser::{files, worker};
+use crate::kit::{Card, Icon};
+use crate::state::open::Refusal;
+use crate::state::{Action, Notice};
+
+/// For each platform, its collection script between two parts of a sentence.
+const SCRIPTS: [(&str, &str, Script, &str); 5] = [
+    (
+        "VMware vSphere",
+        "Use an RVTools export. To include DRS rules, run ",
+        Script::Vsphere,
+        " in PowerCLI.",
+    ),
+    (
+        "Hyper-V, Azure Local",
+        "Run ",
+        Script::HyperV,
+        " on a node.",
+    ),
+    ("Proxmox VE", "Run ", Script::Proxmox, " as root on a node."),
+    (
+        "XCP-ng, XenServer",
+        "Run ",
+        Script::XcpNg,
+        " on a pool host.",
+    ),
+    (
+        "KVM with Pacemaker",
+        "Run ",
+        Script::Pacemaker,
+        " as root on a node.",
+    ),
+];
+
+/// The card. The whole window accepts dropped files.
+pub fn card(dispatch: &Callback<Action>) -> Html {
+    let hint = |(platform, before, script, after): (
+        &'static str,
+        &'static str,
+        Script,
+        &'static str,
+    )| {
+        let name = script.file_name();
+        html! {
+            <div>
+                <dt>{ platform }</dt>
+                <dd>
+                    { before }
+                    <button type="button" class="plain" aria-label={format!("Save {name}")} onclick={save(script, dispatch)}>{ name }</button>
+                    { after }
+                </dd>
+            </div>
+        }
+    };
+    html! {
+        <Card title="Import an export" subtitle="Includes where each VM runs today.">
+            <div class="start-drop">
+                <span class="emblem">{ Icon::Upload.html() }</span>
+                <p><b class="desktop-only">{ "Drop files here, or paste a table" }</b><small>{ "Excel, CSV, JSON or a plan file. Nothing is uploaded." }</small></p>
+                <button type="button" onclick={|_| pick_files()}>{ "Choose files…" }</button>
+            </div>
+            <details class="start-hints">
+                <summary>{ "How to get an export" }</summary>
+                <dl>
+                    { for SCRIPTS.map(hint) }
+                    <div><dt>{ "Nutanix" }</dt><dd>{ "Use a Prism or Nutanix Collector export." }</dd></div>
+                    <div>
+                        <dt>{ "Any platform" }</dt>
+                        <dd>{ "List the hosts (Host, Memory, Cores) and the VMs (VM, Memory, vCPUs, Host) in a spreadsheet." }</dd>
+                    </div>
+                </dl>
+                <p class="caption">{ "The scripts change nothing on the cluster. Paste their output on this page." }</p>
+            </details>
+        </Card>
+    }
+}
+
+fn save(script: Script, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        let dispatch = dispatch.clone();
+        worker::ask_aside(script, None, move |text| {
+            let notice = match text {
+                Some(text) if files::save(script.file_name(), "text/plain", &text) => return,
+                Some(_) => Notice::failure("The browser could not save the file."),
+                None => Notice::refused(&Refusal::unanswered()),
+            };
+            dispatch.emit(Action::Notify(notice));
+        });
+    })
+}
