@@ -2,25 +2,14 @@
 //!
 //! Its sizes give an instructive result: it survives any one host failure, and all but a few pairs.
 
-use std::sync::LazyLock;
-
 use headroom::format::document;
 use headroom::model::{Plan, PlatformId};
 
-const NAME: &str = "Example: 120 virtual servers on 12 hosts";
 const MAIN: &str = include_str!("../../../examples/plans/120-servers-on-12-hosts.json");
 
 /// The example that the start page links to.
 pub fn plan() -> Plan {
     document::decode(MAIN).unwrap_or_else(|_| Plan::empty("", PlatformId::HyperV2022))
-}
-
-/// Whether a plan is the main example, even if it is renamed or has more hosts and VMs.
-pub fn is_in(shown: &Plan) -> bool {
-    static EXAMPLE: LazyLock<Plan> = LazyLock::new(plan);
-    // Comparing the name first avoids decoding the example.
-    shown.name == NAME
-        || shown.hosts.starts_with(&EXAMPLE.hosts) && shown.vms.starts_with(&EXAMPLE.vms)
 }
 
 /// An entry of the Examples dialog.
@@ -122,16 +111,6 @@ mod tests {
     use headroom::assess::assess;
     use headroom::settings::Effort;
     use headroom::survival::Verdict;
-
-    #[test]
-    fn the_example_is_recognized_by_its_name_or_content() {
-        let mut plan = super::plan();
-        assert_eq!(plan.name, super::NAME);
-        plan.name = "Mine".to_owned();
-        assert!(super::is_in(&plan));
-        plan.vms.pop();
-        assert!(!super::is_in(&plan));
-    }
 
     #[test]
     fn every_example_opens_without_errors() {

@@ -4,12 +4,12 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::ask::texts::ToLink;
+use crate::ask::proposal_link::ToSharedLink;
 use crate::browser::{address, clipboard, worker};
 use crate::kit::how::About;
 use crate::kit::{Dialog, Icon};
 use crate::state::open::Refusal;
-use crate::state::{Action, Look, Notice};
+use crate::state::{Action, Notice};
 
 /// What the link contains.
 #[derive(Properties, PartialEq)]
@@ -28,17 +28,18 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
     let uncopied = use_state(|| None::<String>);
     let copy = {
         let (dispatch, uncopied) = (props.dispatch.clone(), uncopied.setter());
-        let look = Look {
-            view: "size".to_owned(),
-            params: props.params.clone(),
-            ..Look::default()
-        };
+        let params = props
+            .params
+            .iter()
+            .map(|(name, value)| format!("&{name}={value}"));
+        let view = String::from_iter(["/size".to_owned()].into_iter().chain(params));
         Callback::from(move |plan: Option<String>| {
             let confirmation = match plan {
                 Some(_) => "Copied the link. It includes this cluster, without names.",
                 None => "Copied the link.",
             };
-            let link = address::link_to(plan, look.clone());
+            let plan = plan.map(|plan| plan + "&").unwrap_or_default();
+            let link = format!("{}#{plan}{view}", address::page());
             let (dispatch, uncopied) = (dispatch.clone(), uncopied.clone());
             spawn_local(async move {
                 if clipboard::copy(&link).await {
@@ -56,7 +57,10 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
         };
         let (copy, dispatch) = (copy.clone(), dispatch.clone());
         worker::ask(
-            ToLink { with_names: false },
+            ToSharedLink {
+                with_names: false,
+                proposed: None,
+            },
             Some(plan),
             move |plan| match plan {
                 Some(_) => copy.emit(plan),
