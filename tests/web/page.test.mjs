@@ -38,14 +38,22 @@ async function linkTo(page, called) {
   return new URL(await page.evaluate(() => globalThis.copied)).hash;
 }
 
-test('the first visit shows an evaluated example, and keeps nothing until it is changed', async (t) => {
-  const served = await servePage(t);
-  const { page, problems } = await openPage(await launchBrowser(t), served);
-  assert.match(await name(page).inputValue(), /120 virtual servers on 12 hosts/);
-  assert.match(await page.locator('body').innerText(), /Any 1 of 12 hosts can fail/);
+test('the first visit offers three tasks and an example, and keeps nothing until a plan is changed', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const links = await page.locator('main a').evaluateAll((all) => all.map((link) => [link.textContent, link.getAttribute('href')]));
+  assert.deepEqual(links, [
+    ['Check my cluster', '#/new'],
+    ['Estimate migration downtime', '#/calculator'],
+    ['Size a new cluster', '#/size'],
+    ['See an example', '#/overview'],
+  ]);
+  assert.doesNotMatch(await page.locator('body').innerText(), /\b(Safe|Tight|Unconfirmed|Not safe)\b/);
+
+  await page.getByRole('link', { name: 'See an example' }).click();
+  await page.locator('output.verdict').getByText(/Any 1 of 12 hosts can fail/i).waitFor();
+  assert.match(await page.locator('header.top').innerText(), /120 virtual servers on 12 hosts/);
   await page.waitForTimeout(600);
   assert.equal(await saved(page), null);
-  assert.doesNotMatch(await page.locator('.levels').innerText(), /not counted/);
   assert.deepEqual(problems, []);
 });
 

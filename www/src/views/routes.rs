@@ -313,7 +313,7 @@ pub static ROUTES: [Route; 31] =
         Route::new("new", Start, "Check my cluster", start::check_my_cluster)
             .heading(
                 "Check my cluster",
-                "Import an export of your inventory, or describe the cluster.",
+                "Start from an export, or from a few numbers.",
             )
             .standalone(),
     ]

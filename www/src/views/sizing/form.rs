@@ -211,7 +211,11 @@ impl Form<'_> {
             ("Default", DEFAULT_STORAGE),
             ("Hyperconverged", HYPERCONVERGED),
         ];
-        self.choice(id::STORAGE, "Storage", choices.map(segment))
+        let meaning = match self.inputs.storage.as_str() {
+            HYPERCONVERGED => "Ceph, vSAN or Storage Spaces Direct, where the platform has one.",
+            _ => "A SAN or NAS, unless the platform or this cluster uses the drives of its hosts.",
+        };
+        html! { <div class="sizing-storage">{ self.choice(id::STORAGE, "Storage", choices.map(segment)) }<small>{ meaning }</small></div> }
     }
 
     fn growth(&self) -> Html {
@@ -231,7 +235,7 @@ impl Form<'_> {
         let limit = self.edit(|inputs, text| inputs.max_utilization = text);
         let limit = Input::new(
             id::MAX_UTILIZATION,
-            "Memory limit after failures",
+            "Maximum memory use after failures",
             &inputs.max_utilization,
             limit,
         );

@@ -133,7 +133,12 @@ impl Inputs {
 
     fn read_platforms(&mut self, keys: &str) {
         self.platforms.clear();
-        for key in keys.split(',').filter(|key| !key.is_empty()).map(unescape) {
+        let keys = unescape(keys);
+        for key in keys
+            .split(',')
+            .filter(|key| !key.is_empty())
+            .map(str::to_owned)
+        {
             if PlatformId::from_key(&key).is_none() {
                 let message = format!(
                     "The address has the unknown platform “{}”. Select the platforms here.",

@@ -20,7 +20,7 @@ pub fn cards(columns: &[Column<'_>], request: Option<&Size>, action: Html) -> Ht
             columns.len()
         ),
         (_, Some(first)) => format!("Hosts for {}", first.demand),
-        (_, None) => "No cluster fits these inputs.".to_owned(),
+        (_, None) => "These inputs have no result.".to_owned(),
     };
     let hosts = || counts().map(|one| one.hosts);
     let fewest = hosts()

@@ -1,4 +1,4 @@
-//! The card that opens an inventory export and explains how to get one.
+//! The cards that open an inventory export and explain how to get one.
 
 use yew::prelude::*;
 
@@ -38,8 +38,21 @@ const SCRIPTS: [(&str, &str, Script, &str); 5] = [
     ),
 ];
 
-/// The card. The whole window accepts dropped files.
-pub fn card(dispatch: &Callback<Action>) -> Html {
+/// The card that opens files. The whole window accepts dropped files.
+pub fn drop_zone() -> Html {
+    html! {
+        <Card title="Import your inventory" subtitle="An export also shows where each VM runs today.">
+            <div class="start-drop">
+                <span class="emblem">{ Icon::Upload.html() }</span>
+                <p><b class="desktop-only">{ "Drop files here, or paste a table" }</b><small>{ "Excel, CSV, JSON or a plan file" }</small></p>
+                <button type="button" onclick={|_| pick_files()}>{ "Choose files…" }</button>
+            </div>
+        </Card>
+    }
+}
+
+/// The card that explains how to get an export on each platform.
+pub fn hints(dispatch: &Callback<Action>) -> Html {
     let hint = |(platform, before, script, after): (
         &'static str,
         &'static str,
@@ -59,24 +72,15 @@ pub fn card(dispatch: &Callback<Action>) -> Html {
         }
     };
     html! {
-        <Card title="Import an export" subtitle="Includes where each VM runs today.">
-            <div class="start-drop">
-                <span class="emblem">{ Icon::Upload.html() }</span>
-                <p><b class="desktop-only">{ "Drop files here, or paste a table" }</b><small>{ "Excel, CSV, JSON or a plan file. Nothing is uploaded." }</small></p>
-                <button type="button" onclick={|_| pick_files()}>{ "Choose files…" }</button>
-            </div>
-            <details class="start-hints">
-                <summary>{ "How to get an export" }</summary>
-                <dl>
-                    { for SCRIPTS.map(hint) }
-                    <div><dt>{ "Nutanix" }</dt><dd>{ "Use a Prism or Nutanix Collector export." }</dd></div>
-                    <div>
-                        <dt>{ "Any platform" }</dt>
-                        <dd>{ "List the hosts (Host, Memory, Cores) and the VMs (VM, Memory, vCPUs, Host) in a spreadsheet." }</dd>
-                    </div>
-                </dl>
-                <p class="caption">{ "The scripts change nothing on the cluster. Paste their output on this page." }</p>
-            </details>
+        <Card title="How to get an export" subtitle="The scripts change nothing. Paste their output on this page." class="start-hints">
+            <dl>
+                { for SCRIPTS.map(hint) }
+                <div><dt>{ "Nutanix" }</dt><dd>{ "Use a Prism or Nutanix Collector export." }</dd></div>
+                <div>
+                    <dt>{ "Any platform" }</dt>
+                    <dd>{ "List the hosts (Host, Memory, Cores) and the VMs (VM, Memory, vCPUs, Host) in a spreadsheet." }</dd>
+                </div>
+            </dl>
         </Card>
     }
 }

@@ -18,8 +18,9 @@ pub use tasks::start;
 pub fn check_my_cluster(page: Page<'_>) -> Html {
     html! {
         <div class="start-ways">
-            { exports::card(page.dispatch) }
+            { exports::drop_zone() }
             <QuickForm replaces_cluster={page.model.has_cluster()} dispatch={page.dispatch.clone()} />
+            { exports::hints(page.dispatch) }
         </div>
     }
 }

@@ -5,69 +5,44 @@ use yew::prelude::*;
 use crate::kit::{Icon, sends};
 use crate::page::{Opened, Page};
 
-/// A bar of a schematic chart: its class, row, start and length, both in percent of the width.
-type Bar = (&'static str, u8, u8, u8);
-
 struct Task {
     view: &'static str,
+    icon: Icon,
     title: &'static str,
     result: &'static str,
     input: &'static str,
-    sketch: &'static [Bar],
 }
 
 const TASKS: [Task; 3] = [
     Task {
         view: "new",
+        icon: Icon::ShieldCheck,
         title: "Check my cluster",
-        result: "Find out whether every VM restarts after a host fails, and what to fix if not.",
-        input: "Takes an export, or one short form",
-        sketch: &[
-            ("lost", 0, 0, 100),
-            ("load", 1, 0, 58),
-            ("new", 1, 59, 28),
-            ("load", 2, 0, 66),
-            ("new", 2, 67, 30),
-        ],
+        result: "Find out whether every VM restarts after a host fails, and what to fix.",
+        input: "From an export or one short form",
     },
     Task {
         view: "calculator",
+        icon: Icon::Migrate,
         title: "Estimate migration downtime",
-        result: "See how long a VM is down in a live migration, a quick migration or a host failure.",
-        input: "Takes a VM size and a link speed",
-        sketch: &[
-            ("load", 0, 0, 40),
-            ("new", 0, 41, 3),
-            ("new", 1, 0, 58),
-            ("new", 2, 0, 100),
-        ],
+        result: "See how long a VM is down when it moves, or when its host fails.",
+        input: "From a VM size and a link speed",
     },
     Task {
         view: "size",
+        icon: Icon::Servers,
         title: "Size a new cluster",
-        result: "Count the hosts that your VMs need on each platform, with capacity for failures.",
-        input: "Takes your VMs and a host size",
-        sketch: &[
-            ("load", 0, 0, 32),
-            ("load", 0, 34, 32),
-            ("load", 0, 68, 32),
-            ("load", 1, 0, 32),
-            ("load", 1, 34, 32),
-            ("load", 1, 68, 32),
-            ("new", 2, 0, 32),
-        ],
+        result: "Count the hosts that your VMs need on each platform, including spares.",
+        input: "From your VMs and a host size",
     },
 ];
 
 /// The three tasks and a link to the example.
 pub fn start(page: Page<'_>) -> Html {
-    let bar = |&(class, row, start, length): &Bar| {
-        html! { <rect {class} x={format!("{start}%")} y={(1 + 26 * row).to_string()} width={format!("{length}%")} height="18" rx="5" /> }
-    };
     let task = |task: &Task| {
         html! {
             <li class="card">
-                <svg class="start-sketch" aria-hidden="true">{ for task.sketch.iter().map(bar) }</svg>
+                <span class="emblem">{ task.icon.html() }</span>
                 <h2>{ page.link(task.view, html! { task.title }) }{ Icon::Chevron.html() }</h2>
                 <p>{ task.result }</p>
                 <small>{ task.input }</small>

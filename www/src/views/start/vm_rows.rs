@@ -18,7 +18,7 @@ pub type Row = [String; 3];
 
 /// The part of an input's id, the column header and the unit.
 const COLUMNS: [(&str, &str, &str); 3] = [
-    ("count", "VMs", ""),
+    ("count", "Count", ""),
     ("memory", "Memory", "GiB"),
     ("vcpus", "vCPUs", ""),
 ];
@@ -92,7 +92,7 @@ pub fn table(rows: &[Row], errors: &Errors, onchange: &Callback<Vec<Row>>) -> Ht
             rows[row][column] = text;
             rows
         });
-        let (id, label) = (id(row, column), format!("{header} of size {}", row + 1));
+        let (id, label) = (id(row, column), format!("VM size {}: {header}", row + 1));
         let input = Input::new(&id, &label, &rows[row][column], oninput).unit(unit);
         input
             .placeholder(if column == 0 { "0" } else { "" })

@@ -1,0 +1,118 @@
+// The journey "Count 1 TiB hosts for Azure Local and Proxmox", and the address of the sizing calculator.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accessibilityProblems, journey, launchBrowser, loadCore, openPage, partOf, servePage, settled, verdictOf } from './harness.mjs';
+
+const plan = {
+  format: 'headroom-plan',
+  version: 1,
+  name: 'Frankfurt',
+  platform: 'vsphere-8',
+  hosts: [{ name: 'esx01', count: 8, memoryMib: 512 * 1024, cores: 48 }],
+  vms: [
+    { name: 'web01', count: 60, memoryMib: 16 * 1024, vcpus: 2 },
+    { name: 'payroll01', count: 60, memoryMib: 32 * 1024, vcpus: 4 },
+  ],
+};
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const field = (page, name) => page.getByLabel(name, { exact: true });
+const stored = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+
+/** The host count of each platform, once all are calculated. */
+async function totals(page) {
+  await page.locator('.sizing-line .state').getByText(/^Hosts for/).waitFor({ timeout: 60_000 });
+  const read = (cards) => cards.map((card) => [card.querySelector('h2').textContent, Number.parseInt(card.querySelector('.hero').textContent, 10)]);
+  return Object.fromEntries(await page.locator('.sizing-total').evaluateAll(read));
+}
+
+/** The host counts of the core's own sizing. */
+function expected(core, options) {
+  return Object.fromEntries(core.size(plan, options).results.map(({ platform, hosts }) => [platform.name, hosts]));
+}
+
+/** Clicks “Copy link”, and returns the fragment of the link. */
+async function copyLink(page) {
+  await page.evaluate(() => {
+    globalThis.copied = undefined;
+    navigator.clipboard.writeText = async (text) => {
+      globalThis.copied = text;
+    };
+  });
+  await button(page, 'Copy link').click();
+  return new URL(await (await page.waitForFunction(() => globalThis.copied)).jsonValue()).hash;
+}
+
+test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and a link gives the same counts', async (t) => {
+  const [served, core] = [await servePage(t), await loadCore()];
+  const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '' });
+  const file = { name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) };
+  await page.locator('input[type=file]').first().setInputFiles(file);
+  await verdictOf(page).waitFor();
+  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Frankfurt'));
+  const before = await stored(page);
+
+  const user = journey();
+  await user.click(page.getByRole('link', { name: /^Failover Can I/ }));
+  await user.click(page.getByRole('link', { name: 'Size new hosts' }));
+  await user.click(button(page, '1 TiB'));
+  await user.click(page.getByRole('checkbox', { name: 'Azure Local' }));
+  await user.click(page.getByRole('checkbox', { name: 'Proxmox VE' }));
+  assert.equal(user.steps, 5);
+
+  const options = { hosts: [{ memoryMib: 1024 * 1024, cores: 48 }], platforms: ['vsphere-8', 'azure-local', 'proxmox-ve'] };
+  const counts = await totals(page);
+  assert.deepEqual(counts, expected(core, options));
+  // 2,880 GiB need three hosts, and one more may fail.
+  assert.equal(counts['Proxmox VE'], 4);
+  assert.match(await page.locator('.sizing-total', { hasText: 'Proxmox VE' }).innerText(), /Set by memory/);
+  for (const platform of ['Azure Local', 'Proxmox VE']) {
+    const { y, height } = await page.locator('.sizing-total', { hasText: platform }).boundingBox();
+    assert.ok(y >= 0 && y + height <= page.viewportSize().height, `${platform} is on the screen`);
+  }
+
+  await field(page, 'Yearly growth').fill('20');
+  await button(page, '2 hosts').click();
+  const grown = await totals(page);
+  assert.deepEqual(grown, expected(core, { ...options, tolerate: 2, growthPercent: 20, years: 3 }));
+  assert.equal(await stored(page), before);
+  assert.match(await page.locator('header.top').innerText(), /VMware vSphere 8 · 8 hosts · 120 VMs/);
+
+  const recipient = await openPage(await launchBrowser(t), served, { hash: await copyLink(page) });
+  assert.deepEqual(await totals(recipient.page), grown);
+  await field(recipient.page, 'Memory per host').fill('24');
+  await settled(recipient.page);
+  const refusal = await partOf(recipient.page, 'Why is there no result?').innerText();
+  assert.match(refusal, /too small for \d+ VMs/);
+  assert.doesNotMatch(refusal, /payroll/);
+  assert.deepEqual([...problems, ...recipient.problems], []);
+});
+
+test('typed VMs need no cluster, and a bad value in the address is explained beside its input', async (t) => {
+  const hash = '#/size&rows=90:8:2&memory=lots&platforms=proxmox-ve,hyper-w';
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
+  const inputs = page.getByRole('region', { name: 'Inputs' });
+  const errors = await inputs.getByRole('alert').allInnerTexts();
+  assert.equal(errors.length, 2);
+  assert.match(errors[0], /“lots” is not a number/);
+  assert.match(errors[1], /unknown platform “hyper-w”/);
+  assert.equal(await button(page, 'Copy link').isDisabled(), true);
+  assert.deepEqual(await accessibilityProblems(page), []);
+
+  // Three 256 GiB hosts have the capacity for 720 GiB, but not with Ceph on them.
+  await button(page, '256').click();
+  assert.deepEqual(await totals(page), { 'Proxmox VE': 4 });
+  await button(page, 'Hyperconverged').click();
+  assert.deepEqual(await totals(page), { 'Proxmox VE': 5 });
+  assert.match(await page.locator('.sizing-minimums').innerText(), /Memory\s+5\s+hosts\s+CPU\s+2\s+hosts\s+Quorum\s+3\s+hosts\s+Storage\s+3\s+hosts/);
+
+  await field(page, 'Add another platform').selectOption('kvm-pacemaker');
+  assert.equal(await page.getByRole('checkbox', { name: 'KVM with Pacemaker' }).isChecked(), true);
+  assert.equal(await field(page, 'Add another platform').inputValue(), '');
+  const counts = await totals(page);
+  assert.equal(await copyLink(page), new URL(page.url()).hash);
+  await page.reload();
+  assert.deepEqual(await totals(page), counts);
+  assert.equal(await stored(page), null);
+  assert.deepEqual(problems, []);
+});

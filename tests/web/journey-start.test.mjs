@@ -1,0 +1,91 @@
+// The journey "Four Proxmox hosts, Ceph, three VM sizes", and the rest of "Check my cluster".
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { accessibilityProblems, journey, launchBrowser, openPage, openView, repository, servePage, verdictOf } from './harness.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const field = (page, name) => page.getByLabel(name, { exact: true });
+const storageTypes = (page) => page.getByRole('group', { name: 'Storage type' }).getByRole('button').allInnerTexts();
+
+/** The error that describes a field. */
+async function errorOf(page, name) {
+  const input = field(page, name).and(page.locator('[aria-invalid=true]'));
+  return page.locator(`#${(await input.getAttribute('aria-describedby')).split(' ').pop()}`).innerText();
+}
+
+/** Fills in and submits the form for four 256 GiB Proxmox VE hosts with 720 GiB of VMs. */
+async function describeCluster(page, user, chooseStorage) {
+  await user.select(field(page, 'Platform'), { label: 'Proxmox VE' });
+  await user.fill(field(page, 'Hosts'), '4');
+  await user.fill(field(page, 'Memory per host'), '256');
+  await chooseStorage();
+  await user.fill(field(page, 'VM size 1: Count'), '20');
+  await user.fill(field(page, 'VM size 2: Count'), '24');
+  await user.fill(field(page, 'VM size 3: Count'), '4');
+  await user.click(button(page, 'Check this cluster'));
+}
+
+test('four Proxmox hosts with Ceph and three VM sizes get their verdict in ten steps', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const capacity = page.locator('[data-check=capacity]');
+
+  const user = journey();
+  await user.click(page.getByRole('link', { name: 'Check my cluster' }));
+  await describeCluster(page, user, async () => {
+    await user.click(button(page, 'Ceph'));
+    assert.equal(await field(page, 'Drives per host').inputValue(), '4');
+    assert.equal(await field(page, 'Drive size').inputValue(), '3.84');
+    await user.fill(field(page, 'Drives per host'), '6');
+    // Six OSDs of 8 GiB, and 2 GiB for Proxmox VE.
+    await page.locator('.quick-reserve').getByText('50 GiB').waitFor();
+  });
+  await verdictOf(page).getByText('Not safe').waitFor();
+  assert.equal(user.steps, 10);
+  assert.match(await capacity.innerText(), /Fail/);
+  assert.match(await page.locator('header.top').innerText(), /Proxmox VE · Ceph · 4 hosts · 48 VMs/);
+
+  // The same hosts have the capacity without Ceph, so its memory decided the verdict.
+  await openView(page, 'new');
+  await describeCluster(page, journey(), () => button(page, 'SAN or NAS').click());
+  await capacity.getByText('Pass').waitFor();
+
+  await page.locator('header.top').getByRole('button', { name: 'Undo' }).click();
+  await capacity.getByText('Fail', { exact: true }).waitFor();
+  assert.match(await page.locator('header.top').innerText(), /Ceph/);
+  assert.deepEqual(problems, []);
+});
+
+test('the form offers the storage of its platform, marks bad input, and provides the collection scripts', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/new' });
+  await button(page, 'Check this cluster').click();
+  assert.equal(await errorOf(page, 'Platform'), 'Select a platform.');
+  assert.match(await errorOf(page, 'VM size 1: Count'), /at least one size/);
+
+  await field(page, 'Platform').selectOption('vsphere-8');
+  await button(page, 'vSAN ESA').waitFor();
+  assert.deepEqual(await storageTypes(page), ['SAN or NAS', 'vSAN OSA', 'vSAN ESA', 'Nutanix']);
+  assert.equal(await field(page, 'Drives per host').count(), 0);
+  await field(page, 'Platform').selectOption('azure-local');
+  await page.getByText('Storage Spaces Direct, part of Azure Local').waitFor();
+  assert.deepEqual(await storageTypes(page), []);
+
+  await field(page, 'Drives per host').fill('0');
+  await field(page, 'Hosts').fill('four');
+  await button(page, 'Add a VM size').click();
+  await field(page, 'VM size 4: Count').fill('5');
+  await field(page, 'VM size 4: Memory').fill('8192');
+  await button(page, 'Check this cluster').click();
+  await field(page, 'Hosts').and(page.locator(':focus')).waitFor();
+  assert.equal(await errorOf(page, 'Hosts'), 'Enter a whole number from 1 to 1,000.');
+  assert.match(await errorOf(page, 'Drives per host'), /from 1 to/);
+  assert.match(await errorOf(page, 'VM size 4: Memory'), /does not fit on a host of 256 GiB/);
+  assert.equal(await field(page, 'VM size 4: Count').inputValue(), '5');
+  assert.deepEqual(await accessibilityProblems(page), []);
+
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save proxmox-ve.sh').click()]);
+  assert.equal(download.suggestedFilename(), 'proxmox-ve.sh');
+  assert.deepEqual(await readFile(await download.path()), await readFile(join(repository, 'docs/collect/proxmox-ve.sh')));
+  assert.deepEqual(problems, []);
+});
