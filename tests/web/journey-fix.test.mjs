@@ -78,6 +78,15 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
   const truncated = await openPage(recipient.page.context(), served, { hash: hash.replace(/.{4}&\/short$/, '') });
   await truncated.page.getByText(/proposed change in the link is incomplete/).waitFor();
   assert.match(await verdictOf(truncated.page).innerText(), /^Not safe/);
+
+  // Pasting the link opens today's plan.
+  const pasted = await openPage(recipient.page.context(), served);
+  await pasted.page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, served.url + hash);
+  await verdictOf(pasted.page).getByText('Not safe').waitFor();
   assert.deepEqual([...problems, ...recipient.problems], []);
 });
 
@@ -99,6 +108,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   await page.getByRole('heading', { name: 'Move 1 VM' }).waitFor();
   await settled(page);
   assert.deepEqual([await statusOf(page, 'Today'), await statusOf(page, 'After this change')], ['Not safe', 'Safe']);
+  assert.match(await page.locator('.failure-picture').innerText(), /h0 fails/);
   assert.deepEqual(await accessibilityProblems(page), []);
 
   // Going back changes the view and keeps the proposal.

@@ -20,7 +20,7 @@ use super::texts::Exported;
 use super::{Ask, WorkerCache};
 use crate::kit::Shared;
 use crate::report::Report;
-use crate::report::change::{Change, changed_vms};
+use crate::report::change::{Change, changed_vms, hosts_of};
 use crate::report::fixes::Fixes;
 
 /// The ranked fixes of the plan. The best one so far arrives as a partial result.
@@ -94,6 +94,8 @@ pub struct Preview {
     pub change: Change,
     /// Every VM that moves or gets a restart preference.
     pub vms: Shared<Table>,
+    /// The names of the hosts that do not exist yet.
+    pub new_hosts: Vec<String>,
     /// The assessment of the proposed plan.
     pub report: Report,
 }
@@ -118,7 +120,11 @@ impl Ask for AssessProposal {
         {
             known.levels = levels_of(answers, thorough);
         }
+        let hosts = hosts_of(plan).map(|(name, _)| name);
         Preview {
+            new_hosts: hosts
+                .filter(|name| self.0.host_called(name).is_none())
+                .collect(),
             change: Change::between(&self.0, plan),
             vms: Shared::new(changed_vms(&self.0, plan)),
             report: Report::of(plan, known),
@@ -161,7 +167,7 @@ impl Ask for ToScript {
 
 #[cfg(test)]
 mod tests {
-    use headroom::model::{HostGroup, PlatformId, VmGroup};
+    use headroom::model::{HostGroup, PlatformId, VmGroup, VmOverhead};
     use headroom::model::{ImportNote, NoteResult, Witness};
     use headroom::units::Memory;
 
@@ -244,7 +250,9 @@ mod tests {
     #[test]
     fn the_script_of_a_fix_installs_the_preferences_that_it_lists() {
         let vms = [(10, 1), (36, 1), (20, 2), (44, 3)];
-        let plan = cluster(PlatformId::KvmPacemaker, &vms);
+        let mut plan = cluster(PlatformId::KvmPacemaker, &vms);
+        plan.hosts[0].reserve = Some(Memory::ZERO);
+        plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
         let mut options = at_once(FindFixes, &plan).options.into_iter();
         let fix = options.find(|option| option.change.has_preferences);
         let fix = fix.expect("a fix with preferences");

@@ -2,12 +2,13 @@
 
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
+use headroom::report::levels::Survived;
 use headroom::{Check, CheckState};
 use yew::prelude::*;
 
 use super::Page;
 use super::code::Code;
-use super::fixes::{changed_vms, check_list, comparison, next_step};
+use super::fixes::{changed_vms, check_list, comparison, failure_after, next_step};
 use super::routes::{ROUTES, Route};
 use crate::browser::{listen, page};
 use crate::kit::names::without_domain;
@@ -56,8 +57,9 @@ pub fn whole(page: Page<'_>) -> Html {
             <>
                 <div class="card">{ conclusion(page, answers, usize::MAX) }<DataTable table={answers.checks.clone()} /></div>
                 <Card title="What to do">{ next_step(page, answers) }</Card>
-                if proposal.is_some() {
+                if let Some(proposal) = proposal {
                     { comparison(page, answers) }
+                    { failure_after(proposal, answers) }
                     { for preview.map(changed_vms) }
                     <p class="soft">{ "The rest of this report describes today's cluster, without the proposed change." }</p>
                 }
@@ -80,8 +82,8 @@ pub fn whole(page: Page<'_>) -> Html {
 /// Today's verdict with at most `most` sentences about it.
 pub fn conclusion(page: Page<'_>, answers: &Answered, most: usize) -> Html {
     let (plan, text) = (page.model.answered_plan(), &answers.verdict);
-    let sentences = [Some(&text.detail), text.why.as_ref()].into_iter();
-    let sentences = sentences.flatten().chain(&text.besides);
+    let reason = text.why.as_ref().unwrap_or(&text.detail);
+    let sentences = [reason].into_iter().chain(&text.besides);
     html! {
         <div class="conclusion">
             <h3>{ status_pill(&text.summary) }{ " " }{ without_domain(plan, &text.headline) }</h3>
@@ -117,13 +119,18 @@ pub fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
 /// The failed and open checks, what lies beyond the target, and warnings about the input.
 fn risks(page: Page<'_>, answers: &Answered) -> Html {
     let text = &answers.verdict;
-    let reason = |check: &Check| {
-        // The finding of a failed capacity check is the headline, so its extent takes its place.
-        if (check.kind, check.state) == (CheckKind::Capacity, CheckState::Fail) {
-            format!("{} {}", answers.levels.caption, check.detail)
-        } else {
-            check.reason()
+    let fits_now = text
+        .chips
+        .first()
+        .is_none_or(|chip| chip.survived == Survived::All);
+    let extent = &answers.levels.caption;
+    // The finding of a failed capacity check is the headline, so its extent takes its place.
+    let reason = |check: &Check| match (check.kind, check.state) {
+        (CheckKind::Capacity, CheckState::Fail) if fits_now => format!("{extent} {}", check.detail),
+        (CheckKind::Capacity, CheckState::Fail) => {
+            format!("Capacity is short even without a failure. {extent}")
         }
+        _ => check.reason(),
     };
     let mut findings: Vec<String> = text.summary.concerns().map(reason).collect();
     if findings.is_empty() {

@@ -11,6 +11,7 @@ use super::change::{lines, script_buttons};
 use super::search::use_fixes;
 use super::what_if::what_if;
 use crate::kit::how::About;
+use crate::kit::names::without_domain;
 use crate::kit::table::Applied;
 use crate::kit::{Card, sends};
 use crate::page::Page;
@@ -31,12 +32,15 @@ pub fn fixes(page: Page<'_>, answers: &Answered) -> Html {
     let links: Html = links
         .map(|(text, target)| page.link_to(target, text))
         .collect();
+    let outlook = answers
+        .verdict
+        .besides
+        .first()
+        .filter(|_| summary.status.recovers());
+    let outlook = outlook.map(|text| without_domain(plan, text));
     html! {
-        <FixCard plan={About(plan.clone())} status={summary.status} {links} dispatch={page.dispatch.clone()}>
-            <details class="what-if-details no-print">
-                <summary>{ "What if I add hosts or VMs?" }</summary>
-                { what_if(page, answers) }
-            </details>
+        <FixCard plan={About(plan.clone())} status={summary.status} {links} {outlook} dispatch={page.dispatch.clone()}>
+            { what_if(page, answers) }
         </FixCard>
     }
 }
@@ -47,13 +51,17 @@ struct FixCardProps {
     status: SummaryStatus,
     /// Links to the inputs that settle unconfirmed checks.
     links: Html,
+    /// What a cluster that meets its target survives beyond it.
+    outlook: Option<String>,
     dispatch: Callback<Action>,
+    /// The what-if controls.
     children: Html,
 }
 
 #[component]
 fn FixCard(props: &FixCardProps) -> Html {
     let search = use_fixes();
+    let is_empty = search.fixes.iter().all(|fixes| fixes.options.is_empty());
     let (title, subtitle) = heading(props.status, search.fixes.as_deref());
     html! {
         <Card {title} {subtitle} id="fixes" class="fix-card">
@@ -62,7 +70,11 @@ fn FixCard(props: &FixCardProps) -> Html {
                 { for search.fixes.iter().map(|fixes| found(props, fixes)) }
                 { search.state() }
                 if search.is_done {
-                    { props.children.clone() }
+                    { for props.outlook.iter().filter(|_| is_empty).map(|text| html! { <p class="fix-note">{ text }</p> }) }
+                    <details class="what-if-details no-print" open={is_empty}>
+                        <summary>{ "What if I add hosts or VMs?" }</summary>
+                        { props.children.clone() }
+                    </details>
                 }
             </div>
         </Card>

@@ -21,5 +21,5 @@ mod what_if;
 pub use banner::proposal_banner;
 pub use card::fixes;
 pub use next_step::next_step;
-pub use preview::{changed_vms, preview};
+pub use preview::{changed_vms, failure_after, preview};
 pub use sides::{check_list, comparison};

@@ -9,7 +9,9 @@ use crate::ask::fixes::Preview;
 use crate::kit::table::DataTable;
 use crate::kit::{Card, Icon, empty_state, sends};
 use crate::page::Page;
+use crate::report::Answered;
 use crate::state::{Action, Proposal, ProposalAction};
+use crate::views::failure::FailurePicture;
 
 /// The preview.
 pub fn preview(page: Page<'_>) -> Html {
@@ -22,6 +24,7 @@ pub fn preview(page: Page<'_>) -> Html {
             <div class="split preview">
                 <div class="stack">
                     { comparison(page, answers) }
+                    { failure_after(proposal, answers) }
                 </div>
                 { change(page, proposal) }
             </div>
@@ -60,6 +63,7 @@ fn change(page: Page<'_>, proposal: &Proposal) -> Html {
             if let Some(change) = change {
                 { lines(&change.lines) }
                 <div class="inline no-print">
+                    <a class="button primary" href="#/short" onclick={page.on_link("short")}>{ "Create a report" }</a>
                     { script_buttons(change, [&proposal.today, &proposal.plan], page.dispatch) }
                 </div>
             }
@@ -72,6 +76,28 @@ fn change(page: Page<'_>, proposal: &Proposal) -> Html {
                     <button type="button" onclick={send(ProposalAction::Discard)}>{ "Discard" }</button>
                 </div>
             </div>
+        </Card>
+    }
+}
+
+/// The failure that today's cluster does not survive, or else the worst one, after the change.
+pub fn failure_after(proposal: &Proposal, today: &Answered) -> Html {
+    let Some(preview) = proposal
+        .preview
+        .as_ref()
+        .filter(|_| proposal.answers().is_some())
+    else {
+        return Html::default();
+    };
+    let mut within_target = today.worst.iter().take(today.wanted.0 as usize + 1);
+    let worst = within_target.find(|hosts| !hosts.is_empty());
+    let failed = worst.into_iter().flatten().filter_map(|number| {
+        let name = proposal.today.host_name(number.checked_sub(1)?)?;
+        Some(proposal.plan.host_called(&name)? + 1)
+    });
+    html! {
+        <Card title="A failure after this change">
+            <FailurePicture plan={proposal.plan.clone()} failed={failed.collect::<Vec<u32>>()} proposed={preview.new_hosts.clone()} />
         </Card>
     }
 }
