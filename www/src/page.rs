@@ -30,8 +30,6 @@ pub enum Opened {
     Versions,
     /// The settings that the view of the plan leaves out.
     Settings,
-    /// Why the verdict is as it is.
-    Why,
     /// Other clusters to look at.
     Examples,
     /// Which keys do what.

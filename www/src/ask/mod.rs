@@ -12,6 +12,9 @@
 //! | [`failure`] | The worst failure, the list of failures and outage times |
 //! | [`pairs`] | Failures of host pairs |
 //! | [`topics`] | Results calculated when their view opens |
+//! | [`placement`] | Proposed placements and the fewest moves |
+//! | [`growth`] | The headroom that also passes the restart check |
+//! | [`checks`] | Storage capacity, readiness and vendor rules |
 //! | [`texts`] | Links, plan files and exports |
 //! | [`inventory`] | Import previews and imports |
 //! | [`migration`] | The calculator, the times of all VMs and the patch window |
@@ -30,15 +33,18 @@
 pub mod assess;
 pub mod carry;
 pub mod collect;
+pub mod checks;
 pub mod deepen;
 pub mod desk;
 pub mod failure;
 pub mod fixes;
 pub mod fleet;
+pub mod growth;
 pub mod inventory;
 pub mod learn;
 pub mod migration;
 pub mod pairs;
+pub mod placement;
 pub mod proposal_link;
 pub mod size;
 pub mod tables;
@@ -185,6 +191,13 @@ questions! {
     failure::EstimateOutage,
     pairs::Pairs,
     topics::Topic,
+    placement::ComparePlacements,
+    placement::ListMoves,
+    placement::OtherPlacements,
+    growth::CheckedHeadroom,
+    checks::StorageUse,
+    checks::CheckReadiness,
+    checks::CompareRules,
     topics::Explain,
     topics::Effect,
     topics::Compare,

@@ -7,7 +7,6 @@ mod keys;
 mod settings;
 mod share;
 pub mod versions;
-mod why;
 
 use yew::prelude::*;
 
@@ -28,7 +27,6 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
         Opened::Versions => html! { <versions::Versions {plan} {dispatch} {on_close} /> },
         Opened::Settings => html! { <settings::Settings {plan} {dispatch} {on_close} /> },
         Opened::Examples => html! { <examples::Examples {plan} {dispatch} {on_close} /> },
-        Opened::Why => why::why(page, on_close),
         Opened::Keys => keys::keys(on_close),
     }
 }

@@ -10,6 +10,7 @@
 //! | [`failure`], [`scenarios`], [`worst_failure`] | What fits after a failure, and what the scheduler does |
 //! | [`outage`] | Recovery times and yearly downtime |
 //! | [`key_figures`] | The figures of the overview's cards |
+//! | [`placement`](mod@placement) | Proposed placements and the fewest moves |
 //! | [`short_names`] | Host names without their shared domain |
 //! | [`times`] | VM downtime |
 //! | [`topic`] | Results for one view, built when it opens |
@@ -23,6 +24,7 @@ mod outage;
 mod scenarios;
 pub mod key_figures;
 pub mod migration;
+pub mod placement;
 pub mod short_names;
 mod times;
 pub mod topic;

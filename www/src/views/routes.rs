@@ -5,8 +5,8 @@
 use yew::Html;
 
 use super::{
-    checks, clusters, compare, failure, hosts, migration, overview, paper, placement, present,
-    purchase, readiness, sizing, start,
+    checks, clusters, compare, failure, growth, hosts, migration, overview, paper, placement,
+    present, readiness, sizing, start,
 };
 use crate::kit::Icon;
 use crate::page::Page;
@@ -159,7 +159,7 @@ pub static ROUTES: [Route; 31] =
             )
             .letter('u')
             .reported(),
-        Route::new("growth", Failover, "Growth", purchase::growth)
+        Route::new("growth", Failover, "Growth", growth::growth)
             .heading(
                 "How many more VMs fit?",
                 "Headroom keeps the capacity that failover needs.",

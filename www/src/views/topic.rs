@@ -86,6 +86,18 @@ pub fn Topic(props: &TopicProps) -> Html {
     }
 }
 
+/// The result of another request for a [`TextSection`], as the content of a [`Folded`] card.
+pub fn requested<Q>(request: Q) -> Html
+where
+    Q: Ask<Answer = Option<TextSection>> + Clone + PartialEq,
+{
+    let shown = yew::props!(TopicProps {
+        topic: "",
+        on_demand: true
+    });
+    html! { <Calculated<Q> {request} {shown} /> }
+}
+
 #[derive(Properties, PartialEq)]
 struct CalculatedProps<Q: PartialEq> {
     request: Q,

@@ -54,7 +54,6 @@ fn every_dialog_says_what_it_is_for_and_can_be_left() {
         (Opened::Exports, "Copy: Report, Markdown"),
         (Opened::Versions, "Save all plans as one file"),
         (Opened::Settings, "Empty fields use the default"),
-        (Opened::Why, "If hv10 and hv11 fail"),
         (Opened::Examples, "Three nodes with Ceph"),
         (Opened::Keys, "<kbd>"),
     ];
@@ -70,6 +69,7 @@ fn every_dialog_says_what_it_is_for_and_can_be_left() {
 fn views_name_their_subject() {
     check_view("", "more VMs</p>");
     check_view("failures", "in 3 of 66 scenarios");
+    check_view("checks", "If hv10 and hv11 fail");
     check_view("placement", "Adopt this placement");
     check_view("compare", "Compare");
     check_view("short", "Assumptions");

@@ -32,17 +32,6 @@ pub enum Paper {
     Printed,
 }
 
-/// An input beside each row of the tables inside.
-#[derive(Clone, PartialEq)]
-pub struct RowInput {
-    /// The head of the first column: tables about something else have no input.
-    pub about: &'static str,
-    /// The head of its column.
-    pub head: &'static str,
-    /// Draws the input.
-    pub input: Callback<Row, Html>,
-}
-
 /// The context that receives the change of a row when its button is pressed.
 #[derive(Clone, PartialEq)]
 pub struct Applies(pub Callback<Applied>);
@@ -84,12 +73,10 @@ pub fn DataTable(props: &DataTableProps) -> Html {
         Some(Paper::Printed) => (0, found.len()),
     };
     let has_how = table.rows.iter().any(|row| !row.explained.is_empty());
-    let input = use_context::<RowInput>();
-    let input = input.filter(|input| table.heads.first().is_some_and(|head| head == input.about));
     let can_be_done = table.rows.iter().any(|row| row.changed.is_some());
     let applies = use_context::<Applies>().zip(use_context::<About>());
     let applies = applies.filter(|_| can_be_done);
-    let more = [has_how, input.is_some(), applies.is_some()];
+    let more = [has_how, applies.is_some()];
     let is_long = |row: &Row| row.cells.iter().any(is_long);
     let is_wide = table.heads.len() > MAX_PHONE_COLUMNS
         || (table.heads.len() > 2 && table.rows.iter().any(is_long));
@@ -130,9 +117,6 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                             if has_how {
                                 <th scope="col" class="no-print">{ "Method" }</th>
                             }
-                            if let Some(input) = &input {
-                                <th scope="col" class="no-print">{ input.head }</th>
-                            }
                             if applies.is_some() {
                                 <th scope="col" class="no-print">{ "Action" }</th>
                             }
@@ -140,7 +124,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                     </thead>
                     <tbody>
                         { for found.iter().skip(from).take(most).map(|at| {
-                            row(&table.rows[*at], (table, &numeric), columns, input.as_ref(), button(*at))
+                            row(&table.rows[*at], (table, &numeric), columns, button(*at))
                         }) }
                     </tbody>
                 </table>
@@ -216,7 +200,6 @@ fn row(
     row: &Row,
     (table, numeric): (&Table, &[bool]),
     columns: usize,
-    input: Option<&RowInput>,
     button: Option<Html>,
 ) -> Html {
     let name = row.cells.first().map(|cell| cell.text.clone());
@@ -242,9 +225,6 @@ fn row(
                     <td role="cell" data-head="Method" class="no-print">
                         <How of={name.clone()} asked={row.explained.clone()} is_short={true} />
                     </td>
-                }
-                if let Some(input) = input {
-                    <td role="cell" data-head={input.head} class="no-print">{ input.input.emit(row.clone()) }</td>
                 }
                 if let Some(button) = button {
                     <td role="cell" data-head="Action" class="no-print">{ button }</td>

@@ -1,0 +1,323 @@
+//! View data for placements: the current one beside a proposed one, and the fewest moves.
+
+use headroom::advice::change::placed;
+use headroom::advice::moves::Advice;
+use headroom::assess::{Answers, Basis};
+use headroom::base::words::vms;
+use headroom::cluster::Placement;
+use headroom::model::Plan;
+use headroom::placement::Answer;
+use headroom::report::advice::judged_moves;
+use headroom::report::blocks::{Row, Table};
+use headroom::report::migration::rounded_time;
+use headroom::report::placement::{self, PlacementRow};
+use headroom::settings::Effort;
+use headroom::units::count;
+use headroom::{Analysis, Summary};
+use serde::{Deserialize, Serialize};
+
+use super::{LoadChart, short_names};
+use crate::kit::Shared;
+use crate::kit::names::without_domain;
+
+/// The smallest change of placement that meets the target, or why there is none.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Recommendation {
+    /// The result in a few words.
+    pub title: String,
+    /// The reason, and the status afterward.
+    pub explanation: String,
+    /// The plan after the fewest moves, if any VM moves.
+    pub moved: Option<Shared<Plan>>,
+    /// Whether the cluster needs a fix other than these moves.
+    pub needs_other_fix: bool,
+}
+
+/// The current placement beside a proposed one.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Comparison {
+    pub recommendation: Recommendation,
+    /// The host load now, if the plan has a current placement.
+    pub current: Option<Shared<LoadChart>>,
+    pub proposal: Option<Proposal>,
+    /// Whether both the fewest moves and a full rebalance are available.
+    pub has_choice: bool,
+    /// Every VM with its hosts. VMs that move come first.
+    pub vms: Shared<Table>,
+}
+
+/// How a proposed placement was found.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Method {
+    /// As few VMs as possible leave their current hosts.
+    FewestMoves,
+    /// All VMs are placed from scratch.
+    Rebalance,
+}
+
+/// A proposed placement.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Proposal {
+    pub method: Method,
+    /// How many VMs move, and which hosts stay empty.
+    pub description: String,
+    /// The verdict with this placement. `None` if it is the one that the plan's own verdict is about.
+    pub summary: Option<Summary>,
+    pub load: Shared<LoadChart>,
+    /// The plan with this placement, if any VM moves.
+    pub moved: Option<Shared<Plan>>,
+}
+
+/// The fewest moves, in order.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct MoveList {
+    pub recommendation: Recommendation,
+    /// The verdict after the moves.
+    pub summary: Option<Summary>,
+    /// The estimated total time and the longest downtime, if any is known.
+    pub times: Option<(String, String)>,
+    pub table: Shared<Table>,
+    pub notes: Vec<String>,
+}
+
+impl Recommendation {
+    fn new(analysis: &Analysis) -> Option<Recommendation> {
+        let (plan, answers) = (analysis.plan(), analysis.answers()?);
+        let recovers = answers.summary().status.recovers();
+        let without_moves = |title: &str, explanation: &str| Recommendation {
+            title: title.to_owned(),
+            explanation: without_domain(plan, explanation),
+            moved: None,
+            needs_other_fix: answers.summary().concerns().next().is_some(),
+        };
+        let planned = placement::placement(answers).sentence;
+        if answers.basis == Basis::Planned {
+            let title = match answers.planned {
+                Answer::Placed(_) => "Every VM has a proposed host",
+                Answer::Impossible(_) => "No placement meets the target",
+                Answer::Undecided => "No placement was found",
+            };
+            return Some(without_moves(title, &planned));
+        }
+        let text = judged_moves(analysis)?;
+        let title = match analysis.moves()? {
+            Advice::Safe if recovers => "No VM needs to move",
+            Advice::Safe => "Capacity needs no moves",
+            Advice::NotKnown { .. } => "Some VMs have no current host",
+            Advice::NotFound { .. } => "No moves were found",
+            Advice::Impossible(_) => {
+                return Some(without_moves("Moving VMs does not help", &planned));
+            }
+            Advice::Moves(found) => {
+                let after = found.leads_to(&answers.cluster);
+                let title = match text.rows.as_slice() {
+                    _ if found.refuted.is_some() => "Moving VMs is not enough".to_owned(),
+                    [only] if found.stuck.is_empty() => format!("Move {} to {}", only.vm, only.to),
+                    _ => format!("Move {}", vms(moving_vms(answers, &after))),
+                };
+                let then = analysis.summary_after_moves();
+                return Some(Recommendation {
+                    title: without_domain(plan, &title),
+                    explanation: without_domain(plan, &text.headline),
+                    moved: Some(Shared::new(placed(plan, &answers.cluster, &after))),
+                    needs_other_fix: !then.is_some_and(|then| then.status.recovers()),
+                });
+            }
+        };
+        Some(without_moves(title, &text.headline))
+    }
+}
+
+/// How many VMs a placement takes from their current host.
+fn moving_vms(answers: &Answers, placement: &Placement) -> u64 {
+    let vms = answers.cluster.vms.iter();
+    let hosts = vms.filter_map(|vm| Some((vm.now()?, placement.host_of(vm.unit?)?)));
+    hosts.filter(|(from, to)| from != to).count() as u64
+}
+
+impl Comparison {
+    /// Compares the current placement with the preferred proposal, or else with the other one.
+    pub fn new(analysis: &Analysis, preferred: Method) -> Option<Comparison> {
+        let (plan, answers) = (analysis.plan(), analysis.answers()?);
+        let has_current = answers.basis != Basis::Planned;
+        let fewest = match has_current.then(|| analysis.moves()).flatten() {
+            Some(Advice::Moves(found)) => Some(found.leads_to(&answers.cluster)),
+            _ => None,
+        };
+        let rebalanced = match &answers.planned {
+            Answer::Placed(planned) => Some(&planned.placement),
+            _ => None,
+        };
+        let chosen = match (fewest.as_ref(), rebalanced, preferred) {
+            (Some(fewest), _, Method::FewestMoves) | (Some(fewest), None, _) => {
+                Some((Method::FewestMoves, fewest))
+            }
+            (_, rebalanced, _) => rebalanced.map(|placement| (Method::Rebalance, placement)),
+        };
+        let shown = chosen.map_or(&answers.placement, |(_, placement)| placement);
+        let rows = placement::table(answers, shown, Effort::INTERACTIVE);
+        let table = vm_table(rows, has_current, chosen.is_some());
+        Some(Comparison {
+            recommendation: Recommendation::new(analysis)?,
+            current: has_current
+                .then(|| Shared::new(LoadChart::new(plan, answers, &answers.placement))),
+            proposal: chosen
+                .map(|(method, placement)| Proposal::new(analysis, answers, method, placement)),
+            has_choice: fewest.is_some() && rebalanced.is_some(),
+            vms: Shared::new(short_names::table(plan, table)),
+        })
+    }
+}
+
+impl Proposal {
+    fn new(
+        analysis: &Analysis,
+        answers: &Answers,
+        method: Method,
+        placement: &Placement,
+    ) -> Proposal {
+        let (plan, cluster) = (analysis.plan(), &answers.cluster);
+        let moving = moving_vms(answers, placement);
+        let is_tested = moving == 0 && *placement == answers.placement;
+        let moved = (!is_tested).then(|| placed(plan, cluster, placement));
+        let summary = match method {
+            Method::FewestMoves => analysis.summary_after_moves().cloned(),
+            Method::Rebalance => moved.as_ref().and_then(|moved| {
+                let after = Analysis::new(moved, analysis.effort());
+                after.settled(false).answers().map(Answers::summary)
+            }),
+        };
+        let all = vms(cluster.vms.len() as u64);
+        let description = match (method, answers.basis) {
+            (_, Basis::Planned) => "The status of this plan is based on this placement.".to_owned(),
+            (Method::FewestMoves, _) => format!("The fewest moves, {} of {all}.", count(moving)),
+            (Method::Rebalance, _) => {
+                let moves = format!("A full rebalance would move {} of {all}.", count(moving));
+                let sentences = [moves]
+                    .into_iter()
+                    .chain(placement::placement(answers).spares);
+                sentences.collect::<Vec<_>>().join(" ")
+            }
+        };
+        Proposal {
+            method,
+            description: without_domain(plan, &description),
+            summary,
+            load: Shared::new(LoadChart::new(plan, answers, placement)),
+            moved: moved.map(Shared::new),
+        }
+    }
+}
+
+fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> Table {
+    let moves = |row: &PlacementRow| {
+        has_proposal && !row.host_now.is_empty() && row.host_now != row.host_planned
+    };
+    let (moving, staying): (Vec<_>, Vec<_>) = rows.into_iter().partition(moves);
+    let caption = if moving.is_empty() {
+        "All VMs"
+    } else {
+        "All VMs, with those that move first"
+    };
+    let columns = |[vm, current, proposed, restart]: [String; 4]| {
+        let cells = [
+            Some(vm),
+            has_current.then_some(current),
+            has_proposal.then_some(proposed),
+            Some(restart),
+        ];
+        cells.into_iter().flatten().collect::<Vec<String>>()
+    };
+    let row = |row: PlacementRow| {
+        let proposed = if !row.host_now.is_empty() && row.host_now == row.host_planned {
+            "No change".to_owned()
+        } else {
+            row.host_planned
+        };
+        let cells = [row.vm, row.host_now, proposed, row.restarts_on];
+        Row::from(columns(cells.map(|text| {
+            if text.is_empty() {
+                "–".to_owned()
+            } else {
+                text
+            }
+        })))
+    };
+    let heads = ["VM", "Current host", "Proposed host", "Can restart on"];
+    Table {
+        caption: caption.to_owned(),
+        heads: columns(heads.map(str::to_owned)),
+        rows: moving.into_iter().chain(staying).map(row).collect(),
+    }
+}
+
+impl MoveList {
+    /// The fewest moves of a plan that has no errors.
+    pub fn new(analysis: &Analysis) -> Option<MoveList> {
+        let (plan, text) = (analysis.plan(), judged_moves(analysis)?);
+        let times = match analysis.moves()? {
+            Advice::Moves(found) if found.steps.iter().any(|step| step.time.total.is_some()) => {
+                Some((
+                    rounded_time(found.total),
+                    rounded_time(found.longest_downtime),
+                ))
+            }
+            _ => None,
+        };
+        let rows = text.rows.into_iter();
+        let rows = rows.map(|row| vec![row.step, row.vm, row.from, row.to, row.time, row.downtime]);
+        let heads = ["Step", "VM", "From", "To", "Time", "Downtime"];
+        let notes = text.notes.into_iter().chain(text.why);
+        Some(MoveList {
+            recommendation: Recommendation::new(analysis)?,
+            summary: analysis.summary_after_moves().cloned(),
+            times,
+            table: Shared::new(short_names::table(
+                plan,
+                Table::new("Moves, in order", heads, rows),
+            )),
+            notes: notes.map(|note| without_domain(plan, &note)).collect(),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
+    use headroom::units::Memory;
+    use headroom::{SummaryStatus, analyze};
+
+    use super::{Comparison, Method};
+
+    /// The large VM can restart only if both small ones share a host.
+    fn fragmented() -> Plan {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        for (host, vm, gib) in [("a", "large", 48), ("b", "one", 24), ("c", "two", 24)] {
+            plan.hosts
+                .push(HostGroup::new(host, Memory::from_gib(64), 16));
+            plan.vms.push(VmGroup {
+                current_hosts: vec![host.to_owned()],
+                ..VmGroup::new(vm, Memory::from_gib(gib), 2)
+            });
+        }
+        plan
+    }
+
+    #[test]
+    fn a_proposal_has_the_status_of_its_plan_including_checks_that_moves_cannot_fix() {
+        for ha_enabled in [true, false] {
+            let mut plan = fragmented();
+            plan.policy.ha_enabled = Some(ha_enabled);
+            for method in [Method::FewestMoves, Method::Rebalance] {
+                let comparison = Comparison::new(&analyze(&plan), method).unwrap();
+                let proposal = comparison.proposal.unwrap();
+                let moved = proposal.moved.unwrap();
+                let expected = analyze(&moved).answers().unwrap().summary().status;
+                assert_eq!(proposal.method, method);
+                assert_eq!(proposal.summary.unwrap().status, expected);
+                assert_eq!(expected == SummaryStatus::NotSafe, !ha_enabled);
+                assert!(comparison.recommendation.title.starts_with("Move "));
+            }
+        }
+    }
+}

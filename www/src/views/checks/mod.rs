@@ -1,0 +1,121 @@
+//! The Checks tab: every check of the verdict with its reason, storage, and vendor rules.
+
+mod rules;
+mod storage;
+
+use headroom::base::words::{counted, verb};
+use headroom::model::CheckKind;
+use headroom::{Check, CheckState, Summary};
+use yew::prelude::*;
+
+use super::Page;
+use crate::kit::answer::blocks;
+use crate::kit::names::without_domain;
+use crate::kit::{Card, How, check_class, check_state, sends};
+use crate::plan::settles;
+use crate::report::Answered;
+use crate::state::{Action, Edit, Field};
+
+pub use rules::vendor_rules;
+pub use storage::storage;
+
+/// All checks with their reasons, and the evidence for the capacity check.
+pub fn all_checks(page: Page<'_>) -> Html {
+    let Some(answers) = page.model.answers() else {
+        return page.without_answers();
+    };
+    let summary = &answers.verdict.summary;
+    html! {
+        <>
+            <section class="card check-list" aria-label="Checks">
+                <h2 class="big">{ title(summary) }</h2>
+                <p class="soft">{ without_domain(page.model.answered_plan(), &answers.basis) }</p>
+                <ul>{ for summary.checks.iter().map(|check| row(page, answers, check)) }</ul>
+            </section>
+            { evidence(page, answers) }
+        </>
+    }
+}
+
+fn title(summary: &Summary) -> String {
+    let number = |state| {
+        summary
+            .checks
+            .iter()
+            .filter(|check| check.state == state)
+            .count() as u64
+    };
+    let checks = |number| counted(number, "check", "checks");
+    match [
+        CheckState::Fail,
+        CheckState::Unconfirmed,
+        CheckState::Assumed,
+    ]
+    .map(number)
+    {
+        [0, 0, 0] => "No check fails".to_owned(),
+        [0, 0, assumed] => format!(
+            "No check fails, and {assumed} {} on an assumption",
+            verb(assumed, "rest")
+        ),
+        [0, open, _] => format!("{} {} confirmation", checks(open), verb(open, "need")),
+        [failed, ..] => format!("{} {}", checks(failed), verb(failed, "fail")),
+    }
+}
+
+fn question(kind: CheckKind) -> &'static str {
+    match kind {
+        CheckKind::Capacity => "Do all protected VMs fit?",
+        CheckKind::Restart => "Does the scheduler find them a host?",
+        CheckKind::Quorum => "Does the cluster keep quorum?",
+        CheckKind::Storage => "Do all disks stay available?",
+        CheckKind::Rules => "Can the placement rules be kept?",
+        CheckKind::Ha => "Is HA enabled?",
+        CheckKind::Cpu => "Is the vCPU-to-core ratio acceptable?",
+        CheckKind::Inventory => "Is the inventory complete?",
+    }
+}
+
+fn row(page: Page<'_>, answers: &Answered, check: &Check) -> Html {
+    let plan = page.model.answered_plan();
+    let action = match check.state {
+        CheckState::Assumed | CheckState::Unconfirmed => {
+            settles(page.model.plan(), check).map(|(text, target)| page.link_to(target, text))
+        }
+        CheckState::Fail => Some(page.link("overview", html! { "See the fixes" })),
+        CheckState::Pass | CheckState::NotApplicable => None,
+    };
+    let other_basis =
+        (answers.other_memory_basis.as_ref()).filter(|_| check.kind == CheckKind::Capacity);
+    let switch = other_basis.map(|basis| {
+        let edit = Edit::Text(Field::Setting("policy.memoryBasis"), basis.clone());
+        html! {
+            <button type="button" class="plain" onclick={sends(page.dispatch, Action::Edit(edit))}>
+                { format!("Count {basis} memory") }
+            </button>
+        }
+    });
+    html! {
+        <li class={format!("is-{}", check_class(check.state))} data-check={check.key()}>
+            <div><h3>{ check.label() }</h3><small>{ question(check.kind) }</small></div>
+            <div>{ check_state(check.state) }</div>
+            <p>
+                { without_domain(plan, &check.finding) }{ " " }
+                <span class="soft">{ without_domain(plan, &check.detail) }</span>
+            </p>
+            <div class="no-print">{ for action }{ for switch }</div>
+        </li>
+    }
+}
+
+fn evidence(page: Page<'_>, answers: &Answered) -> Html {
+    let (plan, text) = (page.model.answered_plan(), &answers.verdict);
+    let sentences = text.why.iter().chain(&text.next).chain(&text.besides);
+    let how = html! { <How of="Failover capacity" asked="capacity" /> };
+    html! {
+        <Card title="Evidence" subtitle={text.label.clone()} actions={how} class="evidence">
+            { for sentences.map(|sentence| html! { <p>{ without_domain(plan, sentence) }</p> }) }
+            { blocks(&answers.proof) }
+        </Card>
+    }
+}

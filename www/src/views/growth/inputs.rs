@@ -1,0 +1,215 @@
+//! The inputs of the Growth view: two VM sizes and the monthly growth.
+
+use headroom::base::form_text::{Holder, doubt_about_memory};
+use headroom::model::{Plan, ProbeVm};
+use headroom::units::{Memory, Percent, parse_count, parse_memory, parse_percent};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::kit::sends;
+use crate::state::{Action, Edit};
+
+/// The end of the growth slider, in percent.
+const MAX_SLIDER_PERCENT: u64 = 20;
+
+/// The values in the form.
+#[derive(Clone, Copy, PartialEq)]
+struct Values {
+    size: ProbeVm,
+    second: Option<ProbeVm>,
+    growth: Option<Percent>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Input {
+    Memory,
+    Vcpus,
+    SecondMemory,
+    SecondVcpus,
+    Growth,
+}
+
+impl Input {
+    /// The element id, the visible label and the accessible name.
+    fn names(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Input::Memory => ("growth-memory", "Memory", "VM to add: memory"),
+            Input::Vcpus => ("growth-vcpus", "vCPUs", "VM to add: vCPUs"),
+            Input::SecondMemory => ("growth-second-memory", "Memory", "Second size: memory"),
+            Input::SecondVcpus => ("growth-second-vcpus", "vCPUs", "Second size: vCPUs"),
+            Input::Growth => (
+                "growth-rate",
+                "Percent of VMs",
+                "Monthly growth, in percent of VMs",
+            ),
+        }
+    }
+}
+
+impl Values {
+    /// The edit for a text. An empty text restores the default.
+    fn parse(self, input: Input, text: &str) -> Result<Edit, String> {
+        let is_empty = text.trim().is_empty();
+        let second = self.second.unwrap_or(self.size);
+        Ok(match input {
+            Input::Memory | Input::Vcpus if is_empty => Edit::SetProbe(None),
+            Input::SecondMemory | Input::SecondVcpus if is_empty => Edit::SetSecondProbe(None),
+            Input::Growth if is_empty => Edit::SetGrowth(None),
+            Input::Memory => Edit::SetProbe(Some(with_memory(self.size, text)?)),
+            Input::Vcpus => Edit::SetProbe(Some(with_vcpus(self.size, text)?)),
+            Input::SecondMemory => Edit::SetSecondProbe(Some(with_memory(second, text)?)),
+            Input::SecondVcpus => Edit::SetSecondProbe(Some(with_vcpus(second, text)?)),
+            Input::Growth => {
+                let growth = parse_percent(text).map_err(|error| error.to_string())?;
+                Edit::SetGrowth(Some(growth))
+            }
+        })
+    }
+
+    fn text(self, input: Input) -> String {
+        let second = self.second;
+        match input {
+            Input::Memory => self.size.memory.exact(),
+            Input::Vcpus => self.size.vcpus.to_string(),
+            Input::SecondMemory => second.map_or_else(String::new, |size| size.memory.exact()),
+            Input::SecondVcpus => second.map_or_else(String::new, |size| size.vcpus.to_string()),
+            Input::Growth => self.growth.map_or_else(String::new, Percent::exact),
+        }
+    }
+}
+
+/// The form. `default_size` applies if the plan specifies no VM size.
+pub fn form(plan: &Plan, default_size: ProbeVm, dispatch: &Callback<Action>) -> Html {
+    let values = Values {
+        size: plan.probe.unwrap_or(default_size),
+        second: plan.second_probe,
+        growth: plan.growth_per_month,
+    };
+    let field = |input: Input| html! { <TextField {input} {values} dispatch={dispatch.clone()} /> };
+    let origin = |is_set: bool, default: &str, reset: Edit| {
+        html! {
+            <p class="caption">
+                if is_set {
+                    <button type="button" class="plain no-print" onclick={sends(dispatch, Action::Edit(reset))}>
+                        { format!("Reset to {default}") }
+                    </button>
+                } else {
+                    { format!("Default: {default}") }
+                }
+            </p>
+        }
+    };
+    html! {
+        <form class="card growth-inputs" aria-label="Growth assumptions" onsubmit={|event: SubmitEvent| event.prevent_default()}>
+            <fieldset>
+                <legend class="label">{ "VM to add" }</legend>
+                { field(Input::Memory) }{ field(Input::Vcpus) }
+                { origin(plan.probe.is_some(), "the most frequent size", Edit::SetProbe(None)) }
+            </fieldset>
+            <fieldset>
+                <legend class="label">{ "Monthly growth" }</legend>
+                { field(Input::Growth) }{ slider(values, dispatch) }
+                { origin(values.growth.is_some(), "no forecast", Edit::SetGrowth(None)) }
+            </fieldset>
+            <fieldset>
+                <legend class="label">{ "Second size, for a mix of VMs" }</legend>
+                { field(Input::SecondMemory) }{ field(Input::SecondVcpus) }
+                { origin(values.second.is_some(), "the next most frequent size", Edit::SetSecondProbe(None)) }
+            </fieldset>
+        </form>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct TextFieldProps {
+    input: Input,
+    values: Values,
+    dispatch: Callback<Action>,
+}
+
+/// A field that keeps the typed text until it is valid or the plan's value changes.
+#[component]
+fn TextField(props: &TextFieldProps) -> Html {
+    let (input, values) = (props.input, props.values);
+    let draft = use_state_eq(|| None::<String>);
+    let error = use_state_eq(|| None::<String>);
+    let warning = use_state_eq(|| None::<String>);
+    {
+        let (draft, error) = (draft.setter(), error.setter());
+        use_effect_with(values.text(input), move |_| {
+            draft.set(None);
+            error.set(None);
+        });
+    }
+    let oninput = {
+        let draft = draft.setter();
+        Callback::from(move |event: InputEvent| {
+            draft.set(Some(
+                event.target_unchecked_into::<HtmlInputElement>().value(),
+            ));
+        })
+    };
+    let onchange = {
+        let (draft, error, warning) = (draft.setter(), error.setter(), warning.setter());
+        let dispatch = props.dispatch.clone();
+        Callback::from(move |event: Event| {
+            let text = event.target_unchecked_into::<HtmlInputElement>().value();
+            match values.parse(input, &text) {
+                Ok(edit) => {
+                    let is_memory = matches!(input, Input::Memory | Input::SecondMemory);
+                    warning.set(doubt_about_memory(&text, Holder::Vm).filter(|_| is_memory));
+                    error.set(None);
+                    draft.set(None);
+                    dispatch.emit(Action::Edit(edit));
+                }
+                Err(cause) => error.set(Some(cause)),
+            }
+        })
+    };
+    let (id, label, name) = input.names();
+    let message_id = format!("{id}-message");
+    let value = (*draft).clone().unwrap_or_else(|| values.text(input));
+    html! {
+        <>
+            <label>
+                <small>{ label }</small>
+                <input {id} {value} aria-label={name} autocomplete="off" {oninput} {onchange}
+                    aria-invalid={error.is_some().then_some("true")} aria-describedby={message_id.clone()} />
+            </label>
+            <div id={message_id} class="growth-message">
+                if let Some(error) = &*error {
+                    <p class="error" role="alert">{ error }</p>
+                } else if let Some(warning) = &*warning {
+                    <p class="tight" role="alert">{ warning }</p>
+                }
+            </div>
+        </>
+    }
+}
+
+fn slider(values: Values, dispatch: &Callback<Action>) -> Html {
+    let value = (values.growth).map_or(0.0, |growth| growth.hundredths() as f64 / 100.0);
+    let dispatch = dispatch.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        if let Ok(edit) = values.parse(Input::Growth, &text) {
+            dispatch.emit(Action::Edit(edit));
+        }
+    });
+    html! {
+        <input class="no-print" type="range" min="0" max={MAX_SLIDER_PERCENT.to_string()} step="0.5"
+            value={value.to_string()} aria-label="What-if growth rate" {onchange} />
+    }
+}
+
+fn with_memory(size: ProbeVm, text: &str) -> Result<ProbeVm, String> {
+    let memory = parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())?;
+    Ok(ProbeVm { memory, ..size })
+}
+
+fn with_vcpus(size: ProbeVm, text: &str) -> Result<ProbeVm, String> {
+    let vcpus = parse_count(text).map_err(|error| error.to_string())?;
+    let vcpus = u32::try_from(vcpus)
+        .map_err(|_| "The number of vCPUs is too large. Enter a smaller number.")?;
+    Ok(ProbeVm { vcpus, ..size })
+}

@@ -1,0 +1,130 @@
+//! The Growth view: headroom, the capacity forecast, hosts to buy, and further advice on demand.
+
+mod inputs;
+
+use headroom::SummaryStatus;
+use headroom::model::{HostGroup, HostState};
+use headroom::units::count;
+use yew::prelude::*;
+
+use super::Page;
+use super::topic::{Part, Topic, applying};
+use crate::ask::growth::CheckedHeadroom;
+use crate::kit::answer::blocks;
+use crate::kit::names::without_domain;
+use crate::kit::{Card, How, note, use_request};
+use crate::report::Answered;
+
+/// The view.
+pub fn growth(page: Page<'_>) -> Html {
+    let Some(answers) = page.model.answers() else {
+        return without_hosts(page);
+    };
+    let plan = page.model.plan();
+    let advice = html! {
+        <>
+            <Topic topic="next" title="Next steps" on_demand=true
+                subtitle="Possible changes, each with the status after it." />
+            <Topic topic="worth" title="Value of a spare host" on_demand=true
+                subtitle="The yearly downtime and cost with and without one." />
+            <Topic topic="off" title="Hosts to power off" on_demand=true
+                subtitle="Hosts that the cluster does not need to meet its target." />
+            <Topic topic="frontier" title="Headroom for two VM sizes" on_demand=true
+                subtitle="How many VMs of both sizes fit together if VMs are rebalanced." />
+        </>
+    };
+    html! {
+        <div class="calc growth">
+            { inputs::form(plan, answers.size, page.dispatch) }
+            <div class="stack">
+                { headroom(page, answers) }
+                if plan.growth_per_month.is_some() {
+                    <Topic topic="growth" title="Capacity forecast" part={Part::Lead} />
+                }
+                <Topic topic="hosts" title="Hosts to buy" part={Part::Lead} actions={sizing_link(page)} />
+                { applying(page, advice) }
+            </div>
+        </div>
+    }
+}
+
+fn sizing_link(page: Page<'_>) -> Html {
+    html! { <span class="no-print">{ page.link("size", html! { "Size new hosts" }) }</span> }
+}
+
+/// The hosts that a plan needs if it has VMs but no host in service.
+fn without_hosts(page: Page<'_>) -> Html {
+    let plan = page.model.plan();
+    let is_in_service = |host: &HostGroup| host.count > 0 && host.state == HostState::InService;
+    if plan.vms.is_empty() || plan.hosts.iter().any(is_in_service) {
+        return page.without_answers();
+    }
+    html! { <Topic topic="hosts" title="Hosts needed" actions={sizing_link(page)} /> }
+}
+
+/// The headroom. A cluster that misses its target has none, whatever another placement would allow.
+fn headroom(page: Page<'_>, answers: &Answered) -> Html {
+    let (plan, text) = (page.model.answered_plan(), &answers.headroom);
+    let status = answers.verdict.summary.status;
+    let figure = if status == SummaryStatus::NotSafe {
+        let reason = html! {
+            <><b>{ "Fix this first." }</b>{ " " }{ without_domain(plan, &answers.verdict.headline) }</>
+        };
+        html! {
+            <>
+                <p class="hero">{ "None " }<span>{ "until the cluster meets its target" }</span></p>
+                <p class="soft">{ "By capacity alone: " }{ without_domain(plan, &text.sentence) }</p>
+                { note(reason, page.link("overview", html! { "See the fixes" })) }
+            </>
+        }
+    } else {
+        let unit = if text.number == "1" {
+            "more VM"
+        } else {
+            "more VMs"
+        };
+        html! {
+            <>
+                <p class="hero">{ &text.number }{ " " }<span>{ unit }</span></p>
+                <p class="soft">{ without_domain(plan, &text.sentence) }</p>
+                if status == SummaryStatus::Unconfirmed {
+                    { note(html! { without_domain(plan, &answers.verdict.headline) }, page.link("checks", html! { "See the checks" })) }
+                }
+                if status != SummaryStatus::NotApplicable && text.number != "0" {
+                    <WithRestartCheck />
+                }
+            </>
+        }
+    };
+    html! {
+        <Card id="headroom" title="Headroom" actions={html! { <How of="Headroom" asked="headroom" /> }}>
+            { figure }
+            if let Some(limit) = &text.limit {
+                <details>
+                    <summary>{ "What limits it" }</summary>
+                    <p class="remark soft">{ without_domain(plan, limit) }</p>
+                    { blocks(&answers.limit) }
+                </details>
+            }
+        </Card>
+    }
+}
+
+/// The headroom that needs no moves and keeps the restart check passing.
+#[component]
+fn WithRestartCheck() -> Html {
+    let requested = use_request(CheckedHeadroom);
+    let found = requested.value.as_deref().and_then(Option::as_ref);
+    html! {
+        <div class={classes!("checked-headroom", requested.is_stale.then_some("is-stale"))}>
+            <h3>{ "With the restart check" }</h3>
+            if let Some(found) = found {
+                <p class="big">{ count(found.vms.into()) }{ " " }<span>{ if found.vms == 1 { "more VM" } else { "more VMs" } }</span></p>
+                <p class="soft">
+                    { found.limit.clone().unwrap_or_else(|| "The restart check and the CPU check still pass, and no VM has to move.".to_owned()) }
+                </p>
+            }
+            { requested.state() }
+        </div>
+    }
+}

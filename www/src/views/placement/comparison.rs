@@ -1,0 +1,196 @@
+//! The view “Current and proposed”: both placements with their status and host load, and every VM.
+
+use headroom::Summary;
+use yew::prelude::*;
+
+use super::{Links, preview, recommendation, result};
+use crate::ask::assess::Adopt;
+use crate::ask::placement::ComparePlacements;
+use crate::browser::worker;
+use crate::dialogs::exports::save;
+use crate::kit::answer::blocks;
+use crate::kit::how::About;
+use crate::kit::names::without_domain;
+use crate::kit::table::DataTable;
+use crate::kit::{Card, Folded, Segment, Shared, segmented, status_pill, use_request};
+use crate::page::Page;
+use crate::report::placement::{Comparison, Method, Proposal};
+use crate::report::{Answered, LoadChart, PlacementOffer};
+use crate::state::open::Refusal;
+use crate::state::{Action, Edit, Notice};
+use crate::views::failure::load_chart;
+
+/// The VMs on one page of the table.
+const PAGE_SIZE: usize = 10;
+
+/// The view.
+pub fn placement(page: Page<'_>) -> Html {
+    let Some(answers) = page.model.answers() else {
+        return page.without_answers();
+    };
+    let can_adopt = answers.offer == PlacementOffer::Adopt;
+    html! {
+        <>
+            if can_adopt {
+                { adoption(page, answers) }
+            }
+            <Compared links={Links::new(page)} summary={answers.verdict.summary.clone()} basis={answers.basis.clone()}
+                with_recommendation={!can_adopt} />
+            if !answers.refutation.is_empty() {
+                <Folded title="Why no placement works" subtitle="A proof that you can check by hand.">
+                    { blocks(&answers.refutation) }
+                </Folded>
+            }
+        </>
+    }
+}
+
+/// The result for a plan without a current placement, with a button that writes the proposal into the plan.
+fn adoption(page: Page<'_>, answers: &Answered) -> Html {
+    let (plan, dispatch) = (page.model.answered_plan().clone(), page.dispatch.clone());
+    let text = &answers.placement;
+    let sentences = [&text.sentence].into_iter().chain(&text.spares);
+    let explanation = without_domain(&plan, &sentences.cloned().collect::<Vec<_>>().join(" "));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let dispatch = dispatch.clone();
+        worker::ask(Adopt, Some(&plan), move |hosts| {
+            dispatch.emit(match hosts {
+                Some(Some(hosts)) => Action::Edit(Edit::Place(hosts)),
+                Some(None) => Action::Notify(Notice::failure("There is no placement to adopt.")),
+                None => Action::Notify(Notice::refused(&Refusal::unanswered())),
+            });
+        });
+    });
+    let adopt = html! { <button type="button" class="primary" {onclick}>{ "Adopt this placement" }</button> };
+    html! { <section class="card">{ result("Every VM has a proposed host", &explanation, adopt) }</section> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ComparedProps {
+    links: Links,
+    /// The plan's own verdict.
+    summary: Summary,
+    /// Which placement that verdict is about.
+    basis: String,
+    with_recommendation: bool,
+}
+
+#[component]
+fn Compared(props: &ComparedProps) -> Html {
+    let method = use_state(|| Method::FewestMoves);
+    let requested = use_request(ComparePlacements(*method));
+    let found = requested.value.as_deref().and_then(Option::as_ref);
+    let Some((comparison, about)) = found.zip(requested.about.as_ref()) else {
+        return html! { <div key="waiting" class={classes!("card", requested.classes())}>{ requested.state() }</div> };
+    };
+    let links = &props.links;
+    let segment = |(option, label): (Method, &'static str)| {
+        let method = method.clone();
+        Segment {
+            label: html! { label },
+            is_selected: *method == option,
+            onclick: Callback::from(move |_| method.set(option)),
+        }
+    };
+    let options = [
+        (Method::FewestMoves, "Fewest moves"),
+        (Method::Rebalance, "Full rebalance"),
+    ];
+    let choice = comparison
+        .has_choice
+        .then(|| segmented("Proposal", options.map(segment)));
+    html! {
+        <div key="result" class={classes!("stack", "with-progress", requested.classes())}>
+            if props.with_recommendation {
+                <section class="card">
+                    { recommendation(&comparison.recommendation, about, links, links.moves.clone()) }
+                </section>
+            }
+            <div class={classes!(comparison.proposal.is_some().then_some("cols2"), "placements")}>
+                { current(props, comparison, about) }
+                if let Some(proposal) = &comparison.proposal {
+                    { proposed(props, proposal, about, choice) }
+                }
+            </div>
+            if comparison.current.is_some() || comparison.proposal.is_some() {
+                <Card title="Host of each VM" subtitle="The last column is a host with capacity for the VM if its own host fails.">
+                    <DataTable table={comparison.vms.clone()} page_size={PAGE_SIZE} />
+                </Card>
+            }
+            { requested.state() }
+        </div>
+    }
+}
+
+fn current(props: &ComparedProps, comparison: &Comparison, about: &About) -> Html {
+    let Some(load) = &comparison.current else {
+        return html! {
+            <Card title="Current placement" subtitle="Not specified" class="placement-missing">
+                <div>
+                    <p class="soft">{ "Enter or import the host of each VM to check the cluster as it runs today." }</p>
+                    <p class="no-print">{ props.links.inventory.clone() }</p>
+                </div>
+            </Card>
+        };
+    };
+    html! {
+        <Card title="Current placement" subtitle={without_domain(&about.0, &props.basis)}>
+            { status_and_load("Today", &props.summary, load, about) }
+        </Card>
+    }
+}
+
+fn proposed(
+    props: &ComparedProps,
+    proposal: &Proposal,
+    about: &About,
+    choice: Option<Html>,
+) -> Html {
+    let dispatch = &props.links.dispatch;
+    let (label, summary) = match (&proposal.summary, &proposal.moved) {
+        (Some(summary), _) => ("After this change", Some(summary)),
+        (None, None) => ("With this placement", Some(&props.summary)),
+        (None, Some(_)) => ("", None),
+    };
+    let is_optional = proposal.moved.is_some() && props.summary.status.recovers();
+    let title = if is_optional && proposal.method == Method::Rebalance {
+        "Proposed placement (optional)"
+    } else {
+        "Proposed placement"
+    };
+    let actions = html! { <div class="no-print">{ for choice }</div> };
+    html! {
+        <Card {title} subtitle={proposal.description.clone()} {actions}>
+            { summary.map_or_else(|| load_chart(&proposal.load), |summary| {
+                status_and_load(label, summary, &proposal.load, about)
+            }) }
+            if proposal.method == Method::Rebalance {
+                <div class="row-buttons no-print">
+                    if let Some(moved) = &proposal.moved {
+                        <button type="button" onclick={preview(dispatch, about, moved)}>{ "Preview the rebalance" }</button>
+                        <button type="button" onclick={save(&about.0, "moves", dispatch)}>{ "Save its script" }</button>
+                    }
+                    <button type="button" onclick={save(&about.0, "placement", dispatch)}>{ "Download as CSV" }</button>
+                </div>
+            }
+        </Card>
+    }
+}
+
+fn status_and_load(
+    label: &'static str,
+    summary: &Summary,
+    load: &Shared<LoadChart>,
+    about: &About,
+) -> Html {
+    let headline = summary.short_headline.as_ref().unwrap_or(&summary.headline);
+    html! {
+        <>
+            <div class="placement-status">
+                <p class="inline"><b>{ label }</b>{ status_pill(summary) }</p>
+                <p class="soft">{ without_domain(&about.0, headline) }</p>
+            </div>
+            <div>{ load_chart(load) }</div>
+        </>
+    }
+}
