@@ -181,7 +181,6 @@ questions! {
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,
     texts::Open,
-    topics::Glance,
     topics::FewestMoves,
 }
 
@@ -193,7 +192,6 @@ questions! {
     topics::Topic,
     placement::ComparePlacements,
     placement::ListMoves,
-    placement::OtherPlacements,
     growth::CheckedHeadroom,
     checks::StorageUse,
     checks::CheckReadiness,

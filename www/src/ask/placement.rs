@@ -2,13 +2,10 @@
 //!
 //! They use the same settled analysis as the exports, so that a script contains the moves that are shown.
 
-use headroom::report::advice::describe;
-use headroom::report::blocks::{Block, TextSection};
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};
 use crate::report::placement::{Comparison, Method, MoveList};
-use crate::report::short_names;
 
 /// The current placement beside one proposed by this method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,23 +28,5 @@ impl Ask for ListMoves {
 
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         MoveList::new(&desk.analysis().settled(false))
-    }
-}
-
-/// The table of alternative placements, which ends the topic `moves`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OtherPlacements;
-
-impl Ask for OtherPlacements {
-    type Answer = Option<TextSection>;
-
-    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let analysis = desk.analysis();
-        let last = describe(analysis, "moves")?.blocks.pop();
-        let text = TextSection {
-            headline: String::new(),
-            blocks: vec![last.filter(|block| matches!(block, Block::Table(_)))?],
-        };
-        Some(short_names::section(analysis.plan(), text))
     }
 }

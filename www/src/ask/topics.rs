@@ -3,7 +3,7 @@
 use headroom::assess::Answers;
 use headroom::base::explain::Explanation;
 use headroom::model::Plan;
-use headroom::report::advice::{describe, describe_next, describe_runway, effect};
+use headroom::report::advice::{describe, describe_next, effect};
 use headroom::report::blocks::TextSection;
 use headroom::report::compare::compare;
 use headroom::report::explain::about;
@@ -13,55 +13,25 @@ use serde::{Deserialize, Serialize};
 use super::deepen::levels_of;
 use super::{Ask, WorkerCache};
 use crate::report::key_figures::{self, KeyFigure};
-use crate::report::{short_names, topic};
+use crate::report::{placement, short_names, topic};
 
-/// The answer about a topic, by its key; nothing if there is nothing to be said.
+/// The result of a topic, by its key. `None` if the topic has nothing to report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Topic(pub String);
 
 impl Ask for Topic {
     type Answer = Option<TextSection>;
 
-    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let analysis = desk.analysis();
-        let plan = analysis.plan();
-        let text = topic::of_page(plan, &self.0).or_else(|| describe(analysis, &self.0));
-        text.map(|text| short_names::section(plan, text))
-    }
-}
-
-/// The answer about a topic that the overview shows, which needs no code of the others.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Glance {
-    /// What to do next, line by line.
-    Next,
-    /// When the cluster is full.
-    Runway,
-}
-
-impl Glance {
-    /// The topic with this key, if the overview shows it.
-    pub fn of(key: &str) -> Option<Glance> {
-        match key {
-            "next" => Some(Glance::Next),
-            "runway" => Some(Glance::Runway),
-            _ => None,
-        }
-    }
-}
-
-impl Ask for Glance {
-    type Answer = Option<TextSection>;
-
     fn answer(self, desk: &mut WorkerCache, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis();
-        let shorten = |text| short_names::section(analysis.plan(), text);
-        match self {
-            Glance::Next => {
-                describe_next(analysis, &mut |part| tell(Some(shorten(part)))).map(shorten)
-            }
-            Glance::Runway => describe_runway(analysis),
-        }
+        let plan = analysis.plan();
+        let shorten = |text| short_names::section(plan, text);
+        let text = match self.0.as_str() {
+            "next" => describe_next(analysis, &mut |part| tell(Some(shorten(part)))),
+            "alternatives" => placement::alternatives(analysis),
+            key => topic::of_page(plan, key).or_else(|| describe(analysis, key)),
+        };
+        text.map(shorten)
     }
 }
 
@@ -125,7 +95,7 @@ impl Ask for Effect {
 
 #[cfg(test)]
 mod tests {
-    use super::{Ask, Glance};
+    use super::{Ask, Topic};
     use crate::ask::{WorkerCache, encode};
     use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, Witness};
     use headroom::report::blocks::{Block, TextSection};
@@ -155,7 +125,7 @@ mod tests {
         let mut desk = WorkerCache::default();
         desk.take(Some(&encode(&plan)));
         let mut told = Vec::new();
-        let all = Glance::Next.answer(&mut desk, &mut |part| told.extend(part));
+        let all = Topic("next".to_owned()).answer(&mut desk, &mut |part| told.extend(part));
         let told: Vec<_> = told.iter().map(rows).collect();
         assert_eq!(told, [(2, 0), (3, 0)]);
         assert_eq!(all.as_ref().map(rows), Some((3, 2)));

@@ -10,8 +10,8 @@ use headroom::report::blocks::{self, Block, Table, TextSection};
 use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
+use super::Shared;
 use super::chart::Chart;
-use super::{Shared, toned};
 use table::{DataTable, Paper};
 
 /// How many characters of consecutive notes are shown before the remaining notes are folded.
@@ -62,23 +62,6 @@ impl Answer {
                 }
             </>
         }
-    }
-
-    /// Up to `max` alternatives to the recommended action, each with the status that it leads to.
-    pub fn others(&self, max: usize) -> Html {
-        let table = self.pieces.iter().find_map(|piece| match piece {
-            Piece::Table(table) => Some(table),
-            _ => None,
-        });
-        let rows = table.iter().flat_map(|table| &table.rows);
-        // The first two rows are the unchanged plan and the recommended action.
-        let others = rows.skip(2).take(max);
-        let other = |row: &blocks::Row| {
-            let action = row.cells.first().map(|cell| cell.text.clone());
-            let status = (row.cells.iter()).find_map(|cell| Some(toned(cell.tone?, &cell.text)));
-            html! { <li>{ action }{ " " }{ status }</li> }
-        };
-        html! { <ul class="others">{ for others.map(other) }</ul> }
     }
 }
 

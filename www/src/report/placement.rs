@@ -4,11 +4,11 @@ use headroom::advice::change::placed;
 use headroom::advice::moves::Advice;
 use headroom::assess::{Answers, Basis};
 use headroom::base::words::vms;
-use headroom::cluster::Placement;
+use headroom::cluster::{Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::placement::Answer;
-use headroom::report::advice::judged_moves;
-use headroom::report::blocks::{Row, Table};
+use headroom::report::advice::{describe, judged_moves};
+use headroom::report::blocks::{Block, Row, Table, TextSection};
 use headroom::report::migration::rounded_time;
 use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
@@ -16,6 +16,7 @@ use headroom::units::count;
 use headroom::{Analysis, Summary};
 use serde::{Deserialize, Serialize};
 
+use super::load::{Changes, Loads};
 use super::{LoadChart, short_names};
 use crate::kit::Shared;
 use crate::kit::names::without_domain;
@@ -157,24 +158,53 @@ impl Comparison {
         let shown = chosen.map_or(&answers.placement, |(_, placement)| placement);
         let rows = placement::table(answers, shown, Effort::INTERACTIVE);
         let table = vm_table(rows, has_current, chosen.is_some());
+        let (before, after) = load_charts(plan, answers, shown);
         Some(Comparison {
             recommendation: Recommendation::new(analysis)?,
-            current: has_current
-                .then(|| Shared::new(LoadChart::new(plan, answers, &answers.placement))),
-            proposal: chosen
-                .map(|(method, placement)| Proposal::new(analysis, answers, method, placement)),
+            current: has_current.then(|| Shared::new(before)),
+            proposal: chosen.map(|chosen| Proposal::new(analysis, answers, chosen, after)),
             has_choice: fewest.is_some() && rebalanced.is_some(),
             vms: Shared::new(short_names::table(plan, table)),
         })
     }
 }
 
+/// The host load in the tested placement and in another one, on one scale. The second chart marks the VMs that arrive.
+fn load_charts(plan: &Plan, answers: &Answers, other: &Placement) -> (LoadChart, LoadChart) {
+    let (cluster, tested) = (&answers.cluster, &answers.placement);
+    let (before, after) = (
+        Loads::before(cluster, tested),
+        Loads::before(cluster, other),
+    );
+    let scale = before.scale().max(after.scale());
+    let mut chart = after.chart(plan, scale);
+    let vms = (0..).map(VmIndex).zip(&cluster.vms);
+    let moves = vms.filter_map(|(index, vm)| {
+        let (from, to) = (tested.host_of(vm.unit?)?, other.host_of(vm.unit?)?);
+        (from != to).then_some((index, Some(to)))
+    });
+    let changes = Changes {
+        moves: moves.collect(),
+        ..Changes::default()
+    };
+    let split = Loads::after(cluster, tested, changes).chart(plan, scale);
+    for (bar, split) in chart.bars.iter_mut().zip(split.bars) {
+        // VMs without a tested host have no move, and count as staying.
+        if let Some(arriving) = split.restarted {
+            bar.running.width -= arriving.width;
+            bar.running.label = split.running.label;
+            bar.restarted = Some(arriving);
+        }
+    }
+    (before.chart(plan, scale), chart)
+}
+
 impl Proposal {
     fn new(
         analysis: &Analysis,
         answers: &Answers,
-        method: Method,
-        placement: &Placement,
+        (method, placement): (Method, &Placement),
+        load: LoadChart,
     ) -> Proposal {
         let (plan, cluster) = (analysis.plan(), &answers.cluster);
         let moving = moving_vms(answers, placement);
@@ -203,7 +233,7 @@ impl Proposal {
             method,
             description: without_domain(plan, &description),
             summary,
-            load: Shared::new(LoadChart::new(plan, answers, placement)),
+            load: Shared::new(load),
             moved: moved.map(Shared::new),
         }
     }
@@ -279,6 +309,15 @@ impl MoveList {
             notes: notes.map(|note| without_domain(plan, &note)).collect(),
         })
     }
+}
+
+/// The table of alternative placements, which ends the core's topic `moves`.
+pub fn alternatives(analysis: &Analysis) -> Option<TextSection> {
+    let last = describe(analysis, "moves")?.blocks.pop();
+    Some(TextSection {
+        headline: String::new(),
+        blocks: vec![last.filter(|block| matches!(block, Block::Table(_)))?],
+    })
 }
 
 #[cfg(test)]

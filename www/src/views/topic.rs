@@ -1,15 +1,14 @@
-//! A [`TextSection`] that a pool worker calculates when its view opens, or on demand.
+//! A result in text, tables and charts that a pool worker calculates when its view opens, or on demand.
 //!
 //! After an edit, the previous result stays visible and is marked stale until the new one arrives.
 //! Without a previous result, partial results are shown.
 
 use std::rc::Rc;
 
-use headroom::report::blocks::TextSection;
 use yew::prelude::*;
 
 use super::Page;
-use crate::ask::{Ask, topics};
+use crate::ask::topics;
 use crate::kit::how::About;
 use crate::kit::table::Applies;
 use crate::kit::{Answer, Folded, answer, use_request};
@@ -47,14 +46,7 @@ pub enum Part {
     Lead,
     /// The headline, and the first chart or else the first table.
     Picture,
-    /// The headline, without a card.
-    Sentence,
-    /// The recommended action and a line for each alternative, without a card.
-    Actions,
 }
-
-/// How many alternative actions are listed.
-const MAX_ALTERNATIVES: usize = 4;
 
 /// The text for a topic that has no result.
 pub const SILENCE: &str = "There is nothing to report for this plan.";
@@ -68,14 +60,7 @@ pub fn applying(page: Page<'_>, topics: Html) -> Html {
 /// A topic with its result.
 #[component]
 pub fn Topic(props: &TopicProps) -> Html {
-    let shown = props.clone();
-    let result = match topics::Glance::of(&props.topic) {
-        Some(request) => html! { <Calculated<topics::Glance> {request} {shown} /> },
-        None => {
-            let request = topics::Topic(props.topic.to_string());
-            html! { <Calculated<topics::Topic> {request} {shown} /> }
-        }
-    };
+    let result = html! { <Calculated ..props.clone() /> };
     if !props.on_demand {
         return result;
     }
@@ -86,31 +71,10 @@ pub fn Topic(props: &TopicProps) -> Html {
     }
 }
 
-/// The result of another request for a [`TextSection`], as the content of a [`Folded`] card.
-pub fn requested<Q>(request: Q) -> Html
-where
-    Q: Ask<Answer = Option<TextSection>> + Clone + PartialEq,
-{
-    let shown = yew::props!(TopicProps {
-        topic: "",
-        on_demand: true
-    });
-    html! { <Calculated<Q> {request} {shown} /> }
-}
-
-#[derive(Properties, PartialEq)]
-struct CalculatedProps<Q: PartialEq> {
-    request: Q,
-    shown: TopicProps,
-}
-
+/// The result itself. It is requested when this component is first rendered.
 #[component]
-fn Calculated<Q>(props: &CalculatedProps<Q>) -> Html
-where
-    Q: Ask<Answer = Option<TextSection>> + Clone + PartialEq,
-{
-    let shown = &props.shown;
-    let result = use_request(props.request.clone());
+fn Calculated(shown: &TopicProps) -> Html {
+    let result = use_request(topics::Topic(shown.topic.to_string()));
     let address = result.value.as_ref().map(Rc::as_ptr);
     // The memo keeps the result alive, so that no later result gets the same address.
     let memo = use_memo(address, |_| {
@@ -136,43 +100,32 @@ where
         None => "awaited".to_owned(),
     };
     let state = html! { <p class="state soft" role="status">{ progress }</p> };
-    match shown.part {
-        Part::Sentence => html! { <div {key} {class}>{ content }{ state }</div> },
-        Part::Actions => html! {
-            <div {key} class={classes!(class, "list")} role="group" aria-label="Next steps" tabindex="0">
-                { content }{ state }
-            </div>
-        },
-        _ if shown.on_demand => html! {
-            <div {key} {class}>{ content }{ shown.actions.clone() }{ state }</div>
-        },
-        Part::Whole | Part::Lead | Part::Picture => html! {
-            <section class="topic" id={shown.topic.clone()} aria-busy={result.is_working.to_string()}>
-                <div class="heading">
-                    <div>
-                        if !shown.title.is_empty() {
-                            <h2>{ &shown.title }</h2>
-                        }
-                        if !shown.subtitle.is_empty() {
-                            <p class="caption">{ &shown.subtitle }</p>
-                        }
-                    </div>
-                    { shown.actions.clone() }
+    if shown.on_demand {
+        return html! { <div {key} {class}>{ content }{ shown.actions.clone() }{ state }</div> };
+    }
+    html! {
+        <section class="topic" id={shown.topic.clone()} aria-busy={result.is_working.to_string()}>
+            <div class="heading">
+                <div>
+                    if !shown.title.is_empty() {
+                        <h2>{ &shown.title }</h2>
+                    }
+                    if !shown.subtitle.is_empty() {
+                        <p class="caption">{ &shown.subtitle }</p>
+                    }
                 </div>
-                <div {key} {class}>{ content }</div>
-                { state }
-            </section>
-        },
+                { shown.actions.clone() }
+            </div>
+            <div {key} {class}>{ content }</div>
+            { state }
+        </section>
     }
 }
 
 fn content(known: &Answer, part: Part) -> Html {
-    let headline = html! { <p>{ &known.headline }</p> };
     match part {
         Part::Whole => answer(known),
         Part::Lead => known.lead(),
-        Part::Picture => html! { <>{ headline }{ known.picture() }</> },
-        Part::Sentence => headline,
-        Part::Actions => html! { <>{ headline }{ known.others(MAX_ALTERNATIVES) }</> },
+        Part::Picture => html! { <><p>{ &known.headline }</p>{ known.picture() }</> },
     }
 }

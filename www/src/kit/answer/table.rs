@@ -102,7 +102,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
             <div class="table-bar">
                 <p>{ &table.caption }</p>
                 if is_paged {
-                    <label class="table-search no-print">
+                    <label class="search-box no-print">
                         { Icon::Search.html() }
                         <input type="search" aria-label="Find" placeholder="Find" oninput={search} />
                     </label>

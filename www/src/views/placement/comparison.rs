@@ -161,7 +161,7 @@ fn proposed(
     let actions = html! { <div class="no-print">{ for choice }</div> };
     html! {
         <Card {title} subtitle={proposal.description.clone()} {actions}>
-            { summary.map_or_else(|| load_chart(&proposal.load), |summary| {
+            { summary.map_or_else(|| load_chart(&proposal.load, &[]), |summary| {
                 status_and_load(label, summary, &proposal.load, about)
             }) }
             if proposal.method == Method::Rebalance {
@@ -190,7 +190,14 @@ fn status_and_load(
                 <p class="inline"><b>{ label }</b>{ status_pill(summary) }</p>
                 <p class="soft">{ without_domain(&about.0, headline) }</p>
             </div>
-            <div>{ load_chart(load) }</div>
+            <div>
+                { load_chart(load, &[]) }
+                if load.bars.iter().any(|bar| bar.restarted.is_some()) {
+                    <div class="load-legend">
+                        <ul aria-label="Legend"><li class="is-running">{ "Stays" }</li><li class="is-restarted">{ "Moves here" }</li></ul>
+                    </div>
+                }
+            </div>
         </>
     }
 }

@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use super::scripts::Scripts;
 use super::{Links, button_link, recommendation};
-use crate::ask::placement::{ListMoves, OtherPlacements};
+use crate::ask::placement::ListMoves;
 use crate::kit::table::DataTable;
-use crate::kit::{Folded, Icon, empty_state, status_pill, use_request};
+use crate::kit::{Icon, empty_state, status_pill, use_request};
 use crate::page::Page;
 use crate::report::placement::MoveList;
-use crate::views::topic::{Topic, applying, requested};
+use crate::views::topic::{Topic, applying};
 
 /// The view.
 pub fn moves(page: Page<'_>) -> Html {
@@ -26,9 +26,8 @@ pub fn moves(page: Page<'_>) -> Html {
     let ranges = page.link("migration", html! { "See the ranges" });
     let advice = html! {
         <>
-            <Folded title="Other placements" subtitle="How many failures each one tolerates, and how many VMs it moves.">
-                { requested(OtherPlacements) }
-            </Folded>
+            <Topic topic="alternatives" title="Other placements" on_demand=true
+                subtitle="How many failures each one tolerates, and how many VMs it moves." />
             <Topic topic="balance" title="Load balancing" on_demand=true
                 subtitle="Moves that even out the hosts, each with the status after it." />
             <Topic topic="start" title="Best host for a new VM" on_demand=true
