@@ -1,60 +1,7 @@
 // What next? What has to be bought and how long it lasts, answered when it is asked for.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, partOf, servePage, viewOf } from './harness.mjs';
-
-/** Enters what headroom is asked about. */
-const enter = async (page, label, text) => {
-  const input = page.locator('#headroom form').getByLabel(label);
-  await input.fill(text);
-  await input.blur();
-};
-
-test('advice is given when it is asked for, with its proofs', async (t) => {
-  const served = await servePage(t);
-  const { page, problems } = await openPage(await launchBrowser(t), served);
-  await openView(page, 'growth');
-  const hosts = partOf(page, 'Hosts to buy');
-  await hosts.getByText('All VMs fit on the existing hosts while tolerating 1 host failure').waitFor();
-  await hosts.getByRole('rowheader', { name: /^Single host/ }).waitFor();
-  assert.match(await hosts.innerText(), /while tolerating 2 host failures[^]*Why fewer are not enough/);
-  await partOf(page, 'Headroom for two VM sizes').getByRole('application', { name: /\(vertical\) and of/ }).waitFor();
-  assert.ok((await partOf(page, 'Headroom for two VM sizes').getByRole('row').count()) > 4);
-  await page.waitForFunction(() => [...document.querySelectorAll('.topic .state')].every((state) => !state.textContent));
-  await page.waitForTimeout(300);
-  // One that answers in turn, and four with each module.
-  assert.ok(page.workers().length <= 9, `${page.workers().length} workers`);
-  assert.deepEqual(await accessibilityProblems(page), []);
-  assert.deepEqual(problems, []);
-});
-
-test('growth is a topic when it is entered, and follows the plan', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  // By keyboard: all views are one stop of the Tab key.
-  await page.getByRole('tab', { name: 'Overview' }).focus();
-  for (let at = 0; at < 9; at += 1) await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await viewOf(page, 'growth').waitFor();
-  assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
-  await enter(page, 'Monthly growth', '2');
-  await page.getByText(/At 2% growth a month, capacity lasts \d+ months?/).waitFor();
-  await enter(page, 'Monthly growth', '4');
-  await page.getByText(/At 4% growth a month/).waitFor();
-  assert.equal(await page.getByText(/At 2% growth a month/).count(), 0);
-  assert.deepEqual(problems, []);
-});
-
-test('advice reads well on narrow screens and in the dark', async (t) => {
-  const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
-  const { page, problems } = await openPage(context, await servePage(t));
-  await openView(page, 'growth');
-  await partOf(page, 'Hosts to buy').getByRole('rowheader', { name: /^Single host/ }).waitFor();
-  await partOf(page, 'Headroom for two VM sizes').getByRole('application', { name: /\(vertical\) and of/ }).waitFor();
-  const width = await page.evaluate(() => document.documentElement.scrollWidth);
-  assert.ok(width <= 360, `${width} pixels wide`);
-  assert.deepEqual(await accessibilityProblems(page), []);
-  assert.deepEqual(problems, []);
-});
+import { accessibilityProblems, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 test('each view has an address, and Back leads from view to view without undoing anything', async (t) => {
   const served = await servePage(t);

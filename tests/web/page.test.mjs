@@ -1,6 +1,5 @@
 // What happens to the plan of somebody who uses the page?
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { accessibilityProblems, chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, partOf, servePage, verdictOf } from './harness.mjs';
 
@@ -149,19 +148,6 @@ test('losses that are too many for the page are counted in the background', asyn
   await page.getByText('Worst case for each number of failures').click();
   await page.getByRole('cell', { name: '5,456/5,456' }).waitFor();
   assert.deepEqual(problems, []);
-});
-
-test('the placement is saved as a list', async (t) => {
-  const { page } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'placement');
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Download as CSV' }).click(),
-  ]);
-  assert.equal(download.suggestedFilename(), 'example-120-virtual-servers-on-12-hosts-placement.csv');
-  const lines = (await readFile(await download.path(), 'utf8')).trimEnd().split('\r\n');
-  assert.equal(lines[0], '\ufeffVM,Host now,Host planned,Restarts on');
-  assert.equal(lines.length, 121);
 });
 
 test('a link without names is the first choice, and says the same', async (t) => {

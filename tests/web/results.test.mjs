@@ -33,8 +33,8 @@ test('the example says whether it is safe, and what is the next worse truth', as
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await page.getByText('Any 1 of 12 hosts can fail').first().waitFor();
   assert.match(await verdict(page).innerText(), /Safe/);
-  await page.getByRole('button', { name: 'Why?' }).click();
-  await page.getByText(/Beyond the target: If hv10 and hv11 fail/).first().waitFor();
+  await page.getByRole('link', { name: 'Why?' }).click();
+  await page.locator('.evidence').getByText(/Beyond the target: If hv10 and hv11 fail/).first().waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -68,56 +68,13 @@ test('each headline number opens to its derivation', async (t) => {
     await derivation.getByRole('button', { name: 'Close' }).click();
     await derivation.waitFor({ state: 'detached' });
   };
-  await page.getByRole('button', { name: 'Why?' }).click();
-  await open(page.getByRole('button', { name: /How is this calculated\? Failover capacity/ }));
-  await page.keyboard.press('Escape');
-  for (const view of ['Hosts', 'Growth', 'Migration']) {
+  for (const view of ['checks', 'hosts', 'growth', 'migration']) {
     await openView(page, view);
     await page.getByRole('button', { name: /^How is this calculated/ }).first().waitFor();
     for (const button of await page.getByRole('button', { name: /^How is this calculated/ }).all()) await open(button);
   }
   assert.ok(number >= 10, `${number} derivations`);
   assert.deepEqual(problems, []);
-});
-
-test('what headroom is asked about can be entered, and reset', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'growth');
-  const asked = page.locator('#headroom form');
-  const enter = async (label, text) => {
-    await asked.getByLabel(label).fill(text);
-    await asked.getByLabel(label).blur();
-  };
-  await enter('VM to add: memory', '16');
-  await page.getByText(/more VMs of 16 GiB and 2 vCPUs/).first().waitFor();
-  await enter('Second size: memory', '4');
-  await enter('Second size: vCPUs', '1');
-  await enter('Monthly growth', '2,5');
-  await enter('VM to add: vCPUs', 'lots');
-  assert.match(await asked.getByRole('alert').innerText(), /“lots” is not a whole number/);
-  assert.equal(await asked.getByLabel('Second size: memory').inputValue(), '4 GiB');
-  assert.equal(await asked.getByLabel('Second size: vCPUs').inputValue(), '1');
-  assert.equal(await asked.getByLabel('Monthly growth').inputValue(), '2.5%');
-  assert.deepEqual(await accessibilityProblems(page), []);
-  // Emptied, or by the button: the default.
-  await enter('Second size: memory', '');
-  assert.equal(await asked.getByLabel('Second size: vCPUs').inputValue(), '');
-  await asked.getByRole('button', { name: 'Reset to the most frequent size' }).click();
-  await page.getByText(/more VMs of 8 GiB and 2 vCPUs/).first().waitFor();
-  await asked.getByRole('button', { name: 'Reset to none' }).click();
-  assert.equal(await asked.getByText('default').count(), 3);
-  assert.deepEqual(problems, []);
-});
-
-test('the placement of Headroom can be adopted, and that can be undone', async (t) => {
-  const { page } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'placement');
-  await page.getByText('Based on the proposed placement').first().waitFor();
-  await page.getByRole('button', { name: 'Adopt this placement' }).first().click();
-  await page.getByText('Based on the current placement').first().waitFor();
-  await page.getByText('Any 1 of 12 hosts can fail').first().waitFor();
-  await page.getByRole('button', { name: 'Undo' }).first().click();
-  await page.getByText('Based on the proposed placement').first().waitFor();
 });
 
 test('a pasted cluster is answered, and a pasted list takes the place of its VMs', async (t) => {

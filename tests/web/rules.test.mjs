@@ -1,74 +1,41 @@
-// What the vendors' rules say beside the proved answer: the cluster about which they differ most.
+// The Vendor rules view, with the example on which the rules disagree most, and the Storage view.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openDetails, openPage, openView, partOf, servePage } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, launchBrowser, openDetails, openField, openPage, openView, partOf, servePage } from './harness.mjs';
 
-const topic = (page) => partOf(page, 'Vendor admission rules');
-
-/** Opens the example of which every rule says something else, and the comparison. */
-async function openExample(page) {
-  await page.locator('summary', { hasText: /^Plan$/ }).click();
-  await page.getByRole('button', { name: 'Other examples…' }).click();
-  await page.getByRole('button', { name: 'Zero, one or two failures?' }).click();
+async function openExample(page, name) {
+  await chooseFromMenu(page, 'Other examples…');
+  await page.getByRole('button', { name }).click();
   await page.getByText('Opened the example.').waitFor();
 }
 
-/** Steps to a number of failures that are to be survived. */
-async function tolerate(page, failures) {
-  const stepper = page.getByRole('group', { name: 'Failures to survive' });
-  for (let wanted = Number(await stepper.locator('b').innerText()); wanted !== failures; wanted += Math.sign(failures - wanted)) {
-    await stepper.getByRole('button', { name: wanted < failures ? 'One more failure' : 'One failure fewer' }).click();
-    await stepper.getByText(String(wanted + Math.sign(failures - wanted)), { exact: true }).waitFor();
-  }
-}
-
-const answered = (page, headline) => topic(page).getByText(headline).waitFor();
-
-/** What each rule says: its answer, up to how many failures, what is proved, the judgement. */
-async function verdicts(page) {
-  const rows = await topic(page).locator('tr.has-more').evaluateAll((rows) =>
+/** Opens the view, and returns each rule's answer, its most failures, the proved result and the assessment. */
+async function assessments(page, headline) {
+  await openView(page, 'rules');
+  await page.getByText(headline).waitFor();
+  await openDetails(partOf(page, 'Rules of other vendors'));
+  const rows = await page.locator('tr.has-more').evaluateAll((rows) =>
     rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
   return Object.fromEntries(rows.map(([rule, ...cells]) => [rule, cells.join(' | ')]));
 }
 
-test('one cluster survives zero, one or two failures, depending on whom one asks', async (t) => {
+async function tolerate(page, failures) {
+  const field = await openField(page, 'setting-policy-tolerate');
+  await field.fill(String(failures));
+  await field.blur();
+}
+
+test('the rules accept zero, one or two failures of the same cluster, and each shows its calculation', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openExample(page);
-  await openView(page, 'rules');
-  await answered(page, 'Proved: the cluster survives the failure of any 2 hosts');
-  const two = await verdicts(page);
+  await openExample(page, 'Zero, one or two failures?');
+  const two = await assessments(page, 'Proved: the cluster survives the failure of any 2 hosts');
   assert.equal(two['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
   assert.equal(two['VMM 2008 cluster reserve'], 'no | 1 | yes | too strict');
   assert.equal(two['vSphere HA slots'], 'no | 0 | yes | too strict');
   assert.equal(two['XenServer and XCP-ng HA planner'], 'yes | 2 | yes | correct');
   assert.equal(two['Windows Failover Clustering without SCVMM'], 'none | – | yes | no answer');
 
-  await tolerate(page, 1);
-  await answered(page, 'Proved: the cluster survives the failure of any 1 host.');
-  const one = await verdicts(page);
-  assert.equal(one['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
-  assert.equal(one['VMM 2008 cluster reserve'], 'yes | 1 | yes | correct');
-  assert.equal(one['vSphere HA slots'], 'no | 0 | yes | too strict');
-
-  await tolerate(page, 0);
-  await answered(page, 'Proved: every VM has a host.');
-  const none = await verdicts(page);
-  assert.equal(none['vSphere HA slots'], 'yes | 0 | yes | correct');
-
-  await tolerate(page, 3);
-  await answered(page, 'Proved: the cluster does not always survive the failure of 3 hosts');
-  const three = await verdicts(page);
-  assert.equal(three['SCVMM cluster reserve'], 'no | 2 | no | correct');
-  assert.ok(Object.values(three).every((row) => !row.endsWith('too strict')), JSON.stringify(three));
-  assert.deepEqual(problems, []);
-});
-
-test('a click says why, step by step', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openExample(page);
-  await openView(page, 'rules');
-  await answered(page, 'Proved: the cluster survives the failure of any 2 hosts');
-  const row = topic(page).locator('tr', { has: page.getByText('vSphere HA slots', { exact: true }) }).first();
+  const row = page.locator('tr', { has: page.getByText('vSphere HA slots', { exact: true }) }).first();
   const why = row.locator('xpath=following-sibling::tr[1]');
   assert.equal(await why.locator('table').first().isVisible(), false);
   await openDetails(why);
@@ -76,33 +43,49 @@ test('a click says why, step by step', async (t) => {
   for (const part of [/Restarts: \S+ on /, /8 GiB/, /Assumptions: 1\. /, /a “yes” is reliable/, /Source: VMware/]) {
     assert.match(text, part);
   }
+
+  // Each color has one word.
+  const byFailures = partOf(page, 'More or fewer failures');
+  await openDetails(byFailures);
+  const words = async (tone) => [...new Set(await byFailures.locator(`.status.${tone}`).allTextContents())];
+  assert.deepEqual([await words('ok'), await words('tight')], [['correct'], ['too strict']]);
   assert.deepEqual(await accessibilityProblems(page), []);
+
+  await tolerate(page, 1);
+  const one = await assessments(page, 'Proved: the cluster survives the failure of any 1 host.');
+  assert.equal(one['SCVMM cluster reserve'], 'yes | 2 | yes | correct');
+  assert.equal(one['VMM 2008 cluster reserve'], 'yes | 1 | yes | correct');
+  assert.equal(one['vSphere HA slots'], 'no | 0 | yes | too strict');
+
+  await tolerate(page, 0);
+  const none = await assessments(page, 'Proved: every VM has a host.');
+  assert.equal(none['vSphere HA slots'], 'yes | 0 | yes | correct');
+
+  await tolerate(page, 3);
+  const three = await assessments(page, 'Proved: the cluster does not always survive the failure of 3 hosts');
+  assert.equal(three['SCVMM cluster reserve'], 'no | 2 | no | correct');
+  assert.ok(Object.values(three).every((row) => !row.endsWith('too strict')), JSON.stringify(three));
   assert.deepEqual(problems, []);
 });
 
-test('the comparison reads well on narrow screens and in the dark', async (t) => {
-  const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
-  const { page, problems } = await openPage(context, await servePage(t));
-  await openExample(page);
-  await openView(page, 'rules');
-  await answered(page, 'Proved: the cluster survives the failure of any 2 hosts');
-  await openDetails(topic(page).locator('details', { has: page.getByText('Why it is too strict') }).first());
-  const width = await page.evaluate(() => document.documentElement.scrollWidth);
-  assert.ok(width <= 360, `${width} pixels wide`);
-  assert.deepEqual(await accessibilityProblems(page), []);
-  assert.deepEqual(problems, []);
-});
-
-test('another platform is shown beside the present one, with the facts that make the difference', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'rules');
+test('other platforms are compared on demand, and storage shows its utilization once it has a type', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/rules' });
   const platforms = partOf(page, 'Other platforms');
+  await openDetails(platforms);
   await platforms.getByText(/platforms other than Hyper-V, Windows Server 2022, /).waitFor();
-  const row = (name) => platforms.locator('tr', { has: page.getByRole('rowheader', { name, exact: true }) });
-  assert.match(await row('Hyper-V, Windows Server 2008').innerText(), /none \(quick migration downtime /);
-  const more = row('Hyper-V, Windows Server 2008').locator('xpath=following-sibling::tr[1]');
+  const row = platforms.locator('tr', { has: page.getByRole('rowheader', { name: 'Hyper-V, Windows Server 2008', exact: true }) });
+  assert.match(await row.innerText(), /none \(quick migration downtime /);
+  const more = row.locator('xpath=following-sibling::tr[1]');
   await openDetails(more);
   assert.match(await more.innerText(), /vCPUs per VM\s+1,024\s+4 \(not verified\)/);
   assert.deepEqual(await accessibilityProblems(page), []);
+
+  await openView(page, 'storage');
+  await page.getByRole('heading', { name: 'The storage type is not set' }).waitFor();
+  await openExample(page, 'Three nodes with Ceph');
+  await openView(page, 'storage');
+  const capacity = partOf(page, 'Storage capacity');
+  await capacity.getByText(/^\d+% of the usable space is in use$/).waitFor();
+  await capacity.getByText('Too few hosts remain to rebuild all copies').waitFor();
   assert.deepEqual(problems, []);
 });

@@ -1,14 +1,16 @@
-// What people use: described on the page, and answered about in the view “Validate”.
+// The Readiness view: answers, links to fields, and the downtime of services.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, servePage } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, openView, partOf, servePage } from './harness.mjs';
 
-test('a service is described where its button leads, and then its times are known', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'readiness');
+const openReadiness = async (t) => openPage(await launchBrowser(t), await servePage(t), { hash: '#/readiness' });
+const focused = async (page, field) => page.waitForFunction((element) => document.activeElement === element, await field.elementHandle());
+
+test('a service is added from the view, which then shows its downtime', async (t) => {
+  const { page, problems } = await openReadiness(t);
   await page.getByRole('button', { name: 'Add a service' }).click();
   const name = page.getByLabel('Service name');
-  await page.waitForFunction((field) => document.activeElement === field, await name.elementHandle());
+  await focused(page, name);
   await name.fill('Shop');
   await page.getByLabel('Member VMs', { exact: true }).fill('web01');
   await page.getByLabel('Failover method').selectOption('load-balancer');
@@ -20,26 +22,24 @@ test('a service is described where its button leads, and then its times are know
   assert.deepEqual(problems, []);
 });
 
-test('a finding leads to the field that says it', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  const isFocused = async (field) =>
-    page.waitForFunction((element) => document.activeElement === element, await field.elementHandle());
-  await openView(page, 'readiness');
+test('an open question is answered in place, or in the field that its link opens', async (t) => {
+  const { page, problems } = await openReadiness(t);
+  const tile = page.getByRole('list', { name: 'Results' }).getByRole('listitem').filter({ hasText: 'Unanswered' });
+  const unanswered = async () => Number.parseInt(await tile.locator('.big').innerText(), 10);
+  const before = await unanswered();
+  const row = partOf(page, 'Open questions').locator('[data-code=S5]');
+  await row.getByRole('combobox').selectOption('In place');
+  await row.getByText('Passed', { exact: true }).waitFor();
+  assert.equal(await unanswered(), before - 1);
+  await page.getByRole('button', { name: 'Undo' }).first().click();
+  await row.getByText('Open', { exact: true }).waitFor();
+  assert.equal(await row.getByRole('combobox').inputValue(), '');
+
   await page.getByRole('button', { name: 'Go to field for P6' }).click();
-  await isFocused(page.getByLabel('VM network ports per host'));
-  // A service that is not there yet is added.
+  await focused(page, page.getByLabel('VM network ports per host'));
+  // This check is about a service, so its link adds one.
   await openView(page, 'readiness');
   await page.getByRole('button', { name: 'Go to field for S3' }).click();
-  await isFocused(page.getByLabel('Application is monitored'));
-  assert.deepEqual(problems, []);
-});
-
-test('what the plan does not say an administrator can', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'readiness');
-  const row = page.getByRole('row', { name: /^S5 / });
-  await row.getByRole('cell', { name: 'unanswered', exact: true }).first().waitFor();
-  await row.getByRole('combobox').selectOption('in place');
-  await row.getByText('passed').waitFor();
+  await focused(page, page.getByLabel('Application is monitored'));
   assert.deepEqual(problems, []);
 });

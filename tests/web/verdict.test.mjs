@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { launchBrowser, openPage, servePage } from './harness.mjs';
+import { launchBrowser, openPage, servePage, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 test('the checks show why capacity fails, and a button counts consumed memory instead', async (t) => {
@@ -15,16 +15,22 @@ test('the checks show why capacity fails, and a button counts consumed memory in
     vms: [{ name: 'app1', count: 9, memoryMib: 32768, memoryInUseMib: 8192, vcpus: 2 }],
   };
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
+  await verdictOf(page).getByText('Not safe').waitFor();
+  await page.getByRole('link', { name: 'Why?' }).click();
   const checks = page.getByRole('region', { name: 'Checks' });
-  const capacity = checks.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Capacity', exact: true }) });
+  await checks.getByRole('heading', { name: '1 check fails' }).waitFor();
+  assert.equal(await checks.getByRole('listitem').count(), 8);
+  const capacity = checks.locator('[data-check=capacity]');
   await capacity.getByText('By consumed memory, all VMs fit.').waitFor();
   await capacity.getByText('Fail', { exact: true }).waitFor();
-  assert.equal(await page.locator('.verdict .word').textContent(), 'Not safe');
 
   await checks.getByRole('button', { name: 'Count consumed memory' }).click();
   await capacity.getByText('Pass', { exact: true }).waitFor();
-  assert.equal(await page.locator('.verdict .word').textContent(), 'Safe');
+  assert.equal(await verdictOf(page).locator('.pill').textContent(), 'Safe');
   await checks.getByRole('button', { name: 'Count configured memory' }).waitFor();
+
+  await checks.locator('[data-check=storage]').getByText('Set the storage type').click();
+  await page.locator('#setting-storage-kind:focus').waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -2,12 +2,13 @@
 
 use headroom::analysis::Scope;
 use headroom::base::sorting::sort_by_key;
+use headroom::base::words::{are, counted};
 use headroom::model::Plan;
 use headroom::readiness::{self, Finding, Severity, State};
 use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
 use headroom::report::{Loss, rules, services};
-use headroom::rules::Compared;
+use headroom::rules::{Agreement, Compared};
 use headroom::survival::QuorumAndStorage;
 use headroom::survival::storage::Pool;
 use headroom::units::DiskSpace;
@@ -174,6 +175,8 @@ pub struct CompareRules;
 /// The result of [`CompareRules`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct RuleComparison {
+    /// The result for the rules of the plan's platform, in a few words.
+    pub title: String,
     /// The proved result, and how many rules agree with it.
     pub headline: String,
     /// The rules of the plan's platform.
@@ -183,6 +186,39 @@ pub struct RuleComparison {
     pub by_failures: Option<Shared<Table>>,
     /// How rules are evaluated if the target is fault domains.
     pub domains: Option<String>,
+}
+
+/// The headers of [`rules::COLUMNS`], worded for a table that stands alone.
+const RULE_COLUMNS: [&str; rules::COLUMNS.len()] = [
+    "Rule",
+    "Accepts the target",
+    "Most failures accepted",
+    "Target is survived",
+    "Assessment",
+];
+
+fn rules_title(own: &[Compared]) -> String {
+    let number = |agreement| own.iter().filter(|one| one.agreement == agreement).count() as u64;
+    let worst_first = [
+        Agreement::YesThoughNo,
+        Agreement::NoThoughYes,
+        Agreement::Undecided,
+        Agreement::Right,
+    ];
+    let Some(worst) = worst_first
+        .into_iter()
+        .find(|agreement| number(*agreement) > 0)
+    else {
+        return "No rule of this platform gives an answer".to_owned();
+    };
+    let (rules, word) = (
+        counted(number(worst), "rule", "rules"),
+        rules::judgement(worst).0,
+    );
+    format!(
+        "{rules} of this platform {} {word} here",
+        are(number(worst))
+    )
 }
 
 impl Ask for CompareRules {
@@ -200,12 +236,12 @@ impl Ask for CompareRules {
             .cloned()
             .partition(|one| one.rule.applies_to(plan));
         let table = |compared: &[Compared]| {
-            Shared::new(short_names::table(
-                plan,
-                rules::comparison(answers, compared),
-            ))
+            let mut table = rules::comparison(answers, compared);
+            table.heads = RULE_COLUMNS.map(str::to_owned).to_vec();
+            Shared::new(short_names::table(plan, table))
         };
         Some(RuleComparison {
+            title: rules_title(&own),
             headline: rules::headline(answers, all),
             own: table(&own),
             others: table(&others),

@@ -10,21 +10,22 @@
 //! | [`failure`], [`scenarios`], [`worst_failure`] | What fits after a failure, and what the scheduler does |
 //! | [`outage`] | Recovery times and yearly downtime |
 //! | [`key_figures`] | The figures of the overview's cards |
-//! | [`placement`](mod@placement) | Proposed placements and the fewest moves |
+//! | [`placement`](mod@placement), [`move_times`] | Proposed placements and the fewest moves |
 //! | [`short_names`] | Host names without their shared domain |
 //! | [`times`] | VM downtime |
 //! | [`topic`] | Results for one view, built when it opens |
 
 pub mod change;
-pub mod fixes;
 mod failure;
+pub mod fixes;
 mod hosts;
-pub mod load;
-mod outage;
-mod scenarios;
 pub mod key_figures;
+pub mod load;
 pub mod migration;
+mod move_times;
+mod outage;
 pub mod placement;
+mod scenarios;
 pub mod short_names;
 mod times;
 pub mod topic;

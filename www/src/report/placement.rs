@@ -5,11 +5,12 @@ use headroom::advice::moves::Advice;
 use headroom::assess::{Answers, Basis};
 use headroom::base::words::vms;
 use headroom::cluster::{Placement, VmIndex};
+use headroom::migration::band::{Band, Bands};
 use headroom::model::Plan;
 use headroom::placement::Answer;
 use headroom::report::advice::{describe, judged_moves};
-use headroom::report::blocks::{Block, Row, Table, TextSection};
-use headroom::report::migration::rounded_time;
+use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
+use headroom::report::migration::time_cell;
 use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
 use headroom::units::count;
@@ -17,7 +18,7 @@ use headroom::{Analysis, Summary};
 use serde::{Deserialize, Serialize};
 
 use super::load::{Changes, Loads};
-use super::{LoadChart, short_names};
+use super::{LoadChart, move_times, short_names};
 use crate::kit::Shared;
 use crate::kit::names::without_domain;
 
@@ -40,6 +41,8 @@ pub struct Comparison {
     pub recommendation: Recommendation,
     /// The host load now, if the plan has a current placement.
     pub current: Option<Shared<LoadChart>>,
+    /// What is known about the current placement.
+    pub basis: String,
     pub proposal: Option<Proposal>,
     /// Whether both the fewest moves and a full rebalance are available.
     pub has_choice: bool,
@@ -76,7 +79,7 @@ pub struct MoveList {
     /// The verdict after the moves.
     pub summary: Option<Summary>,
     /// The estimated total time and the longest downtime, if any is known.
-    pub times: Option<(String, String)>,
+    pub times: Option<[Cell; 2]>,
     pub table: Shared<Table>,
     pub notes: Vec<String>,
 }
@@ -162,6 +165,12 @@ impl Comparison {
         Some(Comparison {
             recommendation: Recommendation::new(analysis)?,
             current: has_current.then(|| Shared::new(before)),
+            basis: match answers.basis {
+                Basis::Given if !answers.cluster.breaks_rules() => {
+                    "Where the VMs run now.".to_owned()
+                }
+                basis => without_domain(plan, &placement::basis(&answers.cluster, basis)),
+            },
             proposal: chosen.map(|chosen| Proposal::new(analysis, answers, chosen, after)),
             has_choice: fewest.is_some() && rebalanced.is_some(),
             vms: Shared::new(short_names::table(plan, table)),
@@ -220,9 +229,12 @@ impl Proposal {
         let all = vms(cluster.vms.len() as u64);
         let description = match (method, answers.basis) {
             (_, Basis::Planned) => "The status of this plan is based on this placement.".to_owned(),
-            (Method::FewestMoves, _) => format!("The fewest moves, {} of {all}.", count(moving)),
+            (Method::FewestMoves, _) => format!("Moves {} of {all}.", count(moving)),
             (Method::Rebalance, _) => {
-                let moves = format!("A full rebalance would move {} of {all}.", count(moving));
+                let moves = format!(
+                    "Places all VMs from scratch, which moves {} of {all}.",
+                    count(moving)
+                );
                 let sentences = [moves]
                     .into_iter()
                     .chain(placement::placement(answers).spares);
@@ -284,31 +296,48 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
 impl MoveList {
     /// The fewest moves of a plan that has no errors.
     pub fn new(analysis: &Analysis) -> Option<MoveList> {
-        let (plan, text) = (analysis.plan(), judged_moves(analysis)?);
-        let times = match analysis.moves()? {
-            Advice::Moves(found) if found.steps.iter().any(|step| step.time.total.is_some()) => {
-                Some((
-                    rounded_time(found.total),
-                    rounded_time(found.longest_downtime),
-                ))
-            }
-            _ => None,
+        let (plan, answers, text) = (
+            analysis.plan(),
+            analysis.answers()?,
+            judged_moves(analysis)?,
+        );
+        let steps = match analysis.moves()? {
+            Advice::Moves(found) => found.steps.as_slice(),
+            _ => &[],
         };
-        let rows = text.rows.into_iter();
-        let rows = rows.map(|row| vec![row.step, row.vm, row.from, row.to, row.time, row.downtime]);
+        let mut bands = Bands::of(plan);
+        let estimates = steps
+            .iter()
+            .map(|step| move_times::estimate(plan, &answers.cluster, &mut bands, step));
+        let estimates: Vec<Option<Band>> = estimates.collect();
+        let rows = text
+            .rows
+            .into_iter()
+            .zip(&estimates)
+            .map(|(row, estimate)| {
+                let times = estimate.map_or([row.time, row.downtime].map(Cell::from), |band| {
+                    cells(&band)
+                });
+                let names = [row.step, row.vm, row.from, row.to].map(Cell::from);
+                names.into_iter().chain(times).collect::<Vec<Cell>>()
+            });
         let heads = ["Step", "VM", "From", "To", "Time", "Downtime"];
+        let table = Table::new("Moves, in order", heads, rows);
         let notes = text.notes.into_iter().chain(text.why);
         Some(MoveList {
             recommendation: Recommendation::new(analysis)?,
             summary: analysis.summary_after_moves().cloned(),
-            times,
-            table: Shared::new(short_names::table(
-                plan,
-                Table::new("Moves, in order", heads, rows),
-            )),
+            times: move_times::in_sequence(estimates.into_iter().flatten())
+                .as_ref()
+                .map(cells),
+            table: Shared::new(short_names::table(plan, table)),
             notes: notes.map(|note| without_domain(plan, &note)).collect(),
         })
     }
+}
+
+fn cells(band: &Band) -> [Cell; 2] {
+    [time_cell(&band.total), time_cell(&band.downtime)]
 }
 
 /// The table of alternative placements, which ends the core's topic `moves`.

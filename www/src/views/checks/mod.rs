@@ -27,7 +27,7 @@ pub fn all_checks(page: Page<'_>) -> Html {
     let summary = &answers.verdict.summary;
     html! {
         <>
-            <section class="card check-list" aria-label="Checks">
+            <section class="card all-checks" aria-label="Checks">
                 <h2 class="big">{ title(summary) }</h2>
                 <p class="soft">{ without_domain(page.model.answered_plan(), &answers.basis) }</p>
                 <ul>{ for summary.checks.iter().map(|check| row(page, answers, check)) }</ul>

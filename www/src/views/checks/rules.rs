@@ -1,11 +1,11 @@
 //! The Vendor rules view: the platform's admission rules beside the proved result, and others on demand.
 
+use headroom::report::rules::METHOD;
 use yew::prelude::*;
 
 use crate::ask::checks::CompareRules;
-use crate::kit::answer::headline;
 use crate::kit::table::DataTable;
-use crate::kit::{Card, Folded, use_request};
+use crate::kit::{Folded, use_request};
 use crate::page::Page;
 use crate::views::topic::Topic;
 
@@ -16,21 +16,15 @@ pub fn vendor_rules(page: Page<'_>) -> Html {
     }
     html! {
         <>
-            <Rules platform={page.model.answered_plan().platform_facts().name} />
+            <Rules />
             <Topic topic="platforms" title="Other platforms" on_demand=true
                 subtitle="The status that the same hosts and VMs would have on each platform." />
         </>
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct RulesProps {
-    /// The name of the plan's platform.
-    platform: &'static str,
-}
-
 #[component]
-fn Rules(props: &RulesProps) -> Html {
+fn Rules() -> Html {
     let requested = use_request(CompareRules);
     let Some(rules) = requested.value.as_deref().and_then(Option::as_ref) else {
         return html! { <div key="waiting" class={classes!("card", requested.classes())}>{ requested.state() }</div> };
@@ -38,19 +32,20 @@ fn Rules(props: &RulesProps) -> Html {
     let has_own = !rules.own.rows.is_empty();
     html! {
         <div key="result" class={classes!("stack", "with-progress", requested.classes())}>
-            <Card title="Vendor admission rules"
-                subtitle="A rule is too strict if it rejects a failure that the cluster survives, and dangerous if it accepts one that the cluster does not.">
-                { headline(&rules.headline) }
-                if has_own {
-                    <h3>{ format!("Rules for {}", props.platform) }</h3>
-                }
+            <section class="card" aria-label="Vendor admission rules">
+                <h2 class="big">{ &rules.title }</h2>
+                <p class="soft">{ &rules.headline }</p>
                 <DataTable table={if has_own { rules.own.clone() } else { rules.others.clone() }} />
+                <p class="remark soft">
+                    { "A rule is too strict if it rejects a failure that the cluster survives, and dangerous if it accepts \
+                       one that the cluster does not." }
+                </p>
                 { for rules.domains.iter().map(|note| html! { <p class="remark soft">{ note }</p> }) }
                 <details>
                     <summary>{ "How the rules are compared" }</summary>
-                    { for headroom::report::rules::METHOD.map(|note| html! { <p class="remark soft">{ note }</p> }) }
+                    { for METHOD.map(|note| html! { <p class="remark soft">{ note }</p> }) }
                 </details>
-            </Card>
+            </section>
             if has_own {
                 <Folded title="Rules of other vendors" subtitle="The same cluster, judged by the rules of other platforms.">
                     <DataTable table={rules.others.clone()} />

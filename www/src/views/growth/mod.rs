@@ -15,6 +15,9 @@ use crate::kit::names::without_domain;
 use crate::kit::{Card, How, note, use_request};
 use crate::report::Answered;
 
+/// The assumption of results that do not depend on the current placement.
+const ANY_PLACEMENT: &str = "Assumes that VMs can be moved to other hosts.";
+
 /// The view.
 pub fn growth(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
@@ -39,9 +42,9 @@ pub fn growth(page: Page<'_>) -> Html {
             <div class="stack">
                 { headroom(page, answers) }
                 if plan.growth_per_month.is_some() {
-                    <Topic topic="growth" title="Capacity forecast" part={Part::Lead} />
+                    <Topic topic="growth" title="Capacity forecast" subtitle={ANY_PLACEMENT} part={Part::Lead} />
                 }
-                <Topic topic="hosts" title="Hosts to buy" part={Part::Lead} actions={sizing_link(page)} />
+                <Topic topic="hosts" title="Hosts to buy" subtitle={ANY_PLACEMENT} part={Part::Lead} actions={sizing_link(page)} />
                 { applying(page, advice) }
             </div>
         </div>

@@ -34,7 +34,7 @@ pub fn placement(page: Page<'_>) -> Html {
             if can_adopt {
                 { adoption(page, answers) }
             }
-            <Compared links={Links::new(page)} summary={answers.verdict.summary.clone()} basis={answers.basis.clone()}
+            <Compared links={Links::new(page)} summary={answers.verdict.summary.clone()}
                 with_recommendation={!can_adopt} />
             if !answers.refutation.is_empty() {
                 <Folded title="Why no placement works" subtitle="A proof that you can check by hand.">
@@ -70,8 +70,6 @@ struct ComparedProps {
     links: Links,
     /// The plan's own verdict.
     summary: Summary,
-    /// Which placement that verdict is about.
-    basis: String,
     with_recommendation: bool,
 }
 
@@ -113,7 +111,7 @@ fn Compared(props: &ComparedProps) -> Html {
                 }
             </div>
             if comparison.current.is_some() || comparison.proposal.is_some() {
-                <Card title="Host of each VM" subtitle="The last column is a host with capacity for the VM if its own host fails.">
+                <Card title="Host of each VM" subtitle="The last column shows where the VM fits if its host fails. Your scheduler may choose another host.">
                     <DataTable table={comparison.vms.clone()} page_size={PAGE_SIZE} />
                 </Card>
             }
@@ -134,7 +132,7 @@ fn current(props: &ComparedProps, comparison: &Comparison, about: &About) -> Htm
         };
     };
     html! {
-        <Card title="Current placement" subtitle={without_domain(&about.0, &props.basis)}>
+        <Card title="Current placement" subtitle={comparison.basis.clone()}>
             { status_and_load("Today", &props.summary, load, about) }
         </Card>
     }

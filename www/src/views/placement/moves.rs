@@ -1,5 +1,6 @@
 //! The view “Moves”: the fewest moves in order, their scripts, and other advice on demand.
 
+use headroom::report::blocks::Cell;
 use yew::prelude::*;
 
 use super::scripts::Scripts;
@@ -23,7 +24,6 @@ pub fn moves(page: Page<'_>) -> Html {
         let open = button_link(page, "placement", "See the proposed placement");
         return empty_state(Icon::Layers, "No current placement", text, open);
     }
-    let ranges = page.link("migration", html! { "See the ranges" });
     let advice = html! {
         <>
             <Topic topic="alternatives" title="Other placements" on_demand=true
@@ -34,14 +34,12 @@ pub fn moves(page: Page<'_>) -> Html {
                 subtitle="Each host is rated by the result after the VM starts there." />
         </>
     };
-    html! { <><FewestMoves links={Links::new(page)} {ranges} />{ applying(page, advice) }</> }
+    html! { <><FewestMoves links={Links::new(page)} />{ applying(page, advice) }</> }
 }
 
 #[derive(Properties, PartialEq)]
 struct FewestMovesProps {
     links: Links,
-    /// The link to the ranges of the migration times.
-    ranges: Html,
 }
 
 #[component]
@@ -63,9 +61,6 @@ fn FewestMoves(props: &FewestMovesProps) -> Html {
                     <DataTable table={list.table.clone()} />
                 }
                 { for list.notes.iter().map(|note| html! { <p class="remark soft">{ note }</p> }) }
-                if list.times.is_some() {
-                    <p class="remark soft">{ "All times are estimates. " }{ props.ranges.clone() }</p>
-                }
             </section>
             <Scripts about={about.clone()} {has_moves} />
             { requested.state() }
@@ -74,14 +69,16 @@ fn FewestMoves(props: &FewestMovesProps) -> Html {
 }
 
 fn figures(list: &MoveList) -> Html {
+    let time = |label: &'static str, cell: &Cell| {
+        html! { <div><dt>{ label }</dt><dd class="big">{ &cell.text }{ " " }<span>{ &cell.between }</span></dd></div> }
+    };
     html! {
         <dl class="figure-row">
             if let Some(summary) = &list.summary {
                 <div><dt>{ "After this change" }</dt><dd>{ status_pill(summary) }</dd></div>
             }
-            if let Some((total, downtime)) = &list.times {
-                <div><dt>{ "Total time" }</dt><dd class="big">{ total }</dd></div>
-                <div><dt>{ "Longest downtime" }</dt><dd class="big">{ downtime }</dd></div>
+            if let Some([total, downtime]) = &list.times {
+                { time("Estimated total time", total) }{ time("Longest downtime", downtime) }
             }
         </dl>
     }

@@ -1,0 +1,69 @@
+// The Growth view: headroom and its inputs, the forecast, and advice on demand.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { accessibilityProblems, launchBrowser, openDetails, openPage, partOf, servePage, settled } from './harness.mjs';
+
+const openGrowth = async (t) => openPage(await launchBrowser(t), await servePage(t), { hash: '#/growth' });
+
+test('headroom has a second figure for the restart check, and advice is calculated on demand', async (t) => {
+  const { page, problems } = await openGrowth(t);
+  const figure = async (selector) => Number.parseInt(await page.locator(`#headroom ${selector}`).innerText(), 10);
+  const [byCapacity, withRestart] = [await figure('.hero'), await figure('.big')];
+  assert.ok(withRestart > 0 && withRestart <= byCapacity, `${withRestart} of ${byCapacity}`);
+
+  const hosts = partOf(page, 'Hosts to buy');
+  await hosts.getByText('All VMs fit on the existing hosts while tolerating 1 host failure').waitFor();
+  await openDetails(hosts);
+  await hosts.getByRole('rowheader', { name: /^Single host/ }).waitFor();
+  assert.match(await hosts.innerText(), /while tolerating 2 host failures[\s\S]*Why fewer are not enough/);
+  assert.equal(await hosts.getByRole('link', { name: 'Size new hosts' }).getAttribute('href'), '#/size');
+
+  const mix = partOf(page, 'Headroom for two VM sizes');
+  assert.equal(await mix.locator('.advice').count(), 0);
+  await openDetails(mix);
+  await mix.getByRole('application', { name: /\(vertical\) and of/ }).waitFor();
+  assert.ok((await mix.getByRole('row').count()) > 4);
+  await settled(page);
+  // One worker for quick requests, and a pool of four for each module.
+  assert.ok(page.workers().length <= 9, `${page.workers().length} workers`);
+  assert.deepEqual(await accessibilityProblems(page), []);
+  assert.deepEqual(problems, []);
+});
+
+test('the VM sizes and the growth rate can be entered and reset, and invalid text is kept', async (t) => {
+  const { page, problems } = await openGrowth(t);
+  const form = page.getByRole('form', { name: 'Growth assumptions' });
+  const enter = async (label, text) => {
+    await form.getByLabel(label).fill(text);
+    await form.getByLabel(label).blur();
+  };
+  const value = (label) => form.getByLabel(label).inputValue();
+  await enter('VM to add: memory', '16');
+  await page.getByText(/more VMs of 16 GiB and 2 vCPUs/).waitFor();
+  assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
+  await enter('VM to add: vCPUs', 'lots');
+  await enter('Second size: memory', '4');
+  await enter('Second size: vCPUs', '1');
+  await enter('Monthly growth', '2,5');
+  await page.getByText(/At 2.5% growth a month, capacity lasts \d+ months?/).waitFor();
+  assert.match(await form.getByRole('alert').innerText(), /“lots” is not a whole number/);
+  assert.equal(await value('VM to add: vCPUs'), 'lots');
+  assert.equal(await value('Second size: memory'), '4 GiB');
+  assert.equal(await value('Second size: vCPUs'), '1');
+  assert.equal(await value('Monthly growth'), '2.5%');
+  assert.deepEqual(await accessibilityProblems(page), []);
+
+  await enter('Monthly growth', '4');
+  await page.getByText(/At 4% growth a month/).waitFor();
+  assert.equal(await page.getByText(/At 2.5% growth a month/).count(), 0);
+
+  await enter('Second size: memory', '');
+  assert.equal(await value('Second size: vCPUs'), '');
+  await form.getByRole('button', { name: 'Reset to no forecast' }).click();
+  await form.getByRole('button', { name: 'Reset to the most frequent size' }).click();
+  await page.getByText(/more VMs of 8 GiB and 2 vCPUs/).waitFor();
+  assert.equal(await value('VM to add: vCPUs'), '2');
+  assert.equal(await form.getByText('Default').count(), 3);
+  assert.deepEqual(problems, []);
+});

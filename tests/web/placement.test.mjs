@@ -1,0 +1,82 @@
+// The Placement section: current and proposed placements, moves and their scripts.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+
+import { launchBrowser, openDetails, openPage, openView, partOf, servePage, verdictOf } from './harness.mjs';
+import { plain } from './js-plans.mjs';
+
+const button = (scope, name) => scope.getByRole('button', { name, exact: true });
+
+async function download(page, control) {
+  const [file] = await Promise.all([page.waitForEvent('download'), control.click()]);
+  return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
+}
+
+test('a plan without a current placement can export, adopt and undo the proposed one', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/placement' });
+  const csv = await download(page, button(page, 'Download as CSV'));
+  assert.equal(csv.name, 'example-120-virtual-servers-on-12-hosts-placement.csv');
+  const lines = csv.text.trimEnd().split('\r\n');
+  assert.equal(lines[0], '\ufeffVM,Host now,Host planned,Restarts on');
+  assert.equal(lines.length, 121);
+
+  const vms = partOf(page, 'Host of each VM');
+  await vms.getByRole('searchbox').fill('web07');
+  await vms.getByText('1–1 of 1 found').waitFor();
+
+  await button(page, 'Adopt this placement').click();
+  await page.getByRole('heading', { name: 'No VM needs to move' }).waitFor();
+  await partOf(page, 'Current placement').getByText('Any 1 of 12 hosts can fail.').waitFor();
+  await page.getByRole('button', { name: 'Undo' }).first().click();
+  await partOf(page, 'Current placement').getByText('Not specified').waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('an unsafe placement leads with the fewest moves, which are previewed and not applied', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  // v0 can restart only if the two small VMs share a host.
+  const plan = plain([64, 64, 64], [[48, 0], [24, 1], [24, 2]]);
+  const buffer = Buffer.from(JSON.stringify(plan));
+  await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  await verdictOf(page).getByText('Not safe').waitFor();
+
+  await openView(page, 'growth');
+  await page.locator('#headroom').getByText('Fix this first.').waitFor();
+  assert.match(await page.locator('#headroom .hero').innerText(), /^None/);
+
+  await openView(page, 'placement');
+  const title = await page.getByRole('heading', { name: /^Move v[12] to h[12]$/ }).innerText();
+  const [, vm, , host] = title.split(' ');
+  const status = (card) => partOf(page, card).locator('.placement-status .inline').textContent();
+  assert.equal(await status('Current placement'), 'TodayNot safe');
+  assert.match(await status('Proposed placement'), /^After this change(Safe|Tight)$/);
+  const first = partOf(page, 'Host of each VM').locator('tbody tr').first();
+  assert.match(await first.innerText(), new RegExp(`^${vm}\\s+h[12]\\s+${host}`));
+  await button(page, 'Full rebalance').click();
+  await button(page, 'Preview the rebalance').waitFor();
+
+  await page.getByRole('link', { name: 'Steps and script' }).click();
+  const steps = page.getByRole('table', { name: 'Moves, in order' }).locator('tbody tr');
+  assert.match(await steps.innerText(), new RegExp(`^1\\s+${vm}\\s+h[12]\\s+${host}\\s+\\d.*\\s+range `));
+  const script = await download(page, button(page, 'Save: Move script'));
+  assert.match(script.text, new RegExp(`'${vm}'.*'${host}'`));
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => {
+      document.documentElement.dataset.copied = text;
+    };
+  });
+  await button(page, 'Copy: Move script').click();
+  await page.getByText('Copied.').waitFor();
+  assert.equal((await page.locator('html').getAttribute('data-copied'))?.trim(), script.text.trim());
+  const others = partOf(page, 'Other placements');
+  await openDetails(others);
+  await button(others, 'Preview: Fewest moves').waitFor();
+
+  await button(page, 'Preview this change').click();
+  await page.locator('#view.is-preview').waitFor();
+  await openView(page, 'placement');
+  await page.getByRole('heading', { name: title }).waitFor();
+  assert.equal(await status('Current placement'), 'TodayNot safe');
+  assert.deepEqual(problems, []);
+});
