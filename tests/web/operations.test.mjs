@@ -6,7 +6,6 @@ import { accessibilityProblems, launchBrowser, openPage, openView, partOf, serve
 test('a night, a dead host and a year are told with a picture and its figures', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   for (const [view, title, headline, picture] of [
-    ['Maintenance', 'Maintenance window', /Patching \d+ hosts .* takes /, 'Maintenance timeline'],
     ['Outage', 'Host failure', /In the worst host failure, that of \w+, \d+ VMs recover within /, 'Recovery by priority if'],
     ['Outage', 'Yearly downtime', /With live migration, host patches and failures take a VM down for .* availability/, 'Yearly downtime per VM'],
   ]) {
@@ -22,8 +21,6 @@ test('a night, a dead host and a year are told with a picture and its figures', 
 test('the pictures of operations fit on narrow screens and in the dark', async (t) => {
   const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
   const { page, problems } = await openPage(context, await servePage(t));
-  await openView(page, 'maintenance');
-  await page.getByText(/Patching \d+ hosts/).first().waitFor({ timeout: 30_000 });
   await openView(page, 'outage');
   await page.getByText(/In the worst host failure/).first().waitFor({ timeout: 30_000 });
   const width = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -165,10 +165,10 @@ impl Batch<'_> {
 
 fn cards(plan: &Plan, batches: &[Batch], links: &str) -> Vec<ResultCard> {
     let longest = |title: &str, range: fn(&Batch) -> Option<Range>, text: String, none: &str| {
-        // Of equal downtimes, the last one wins, which is the slowest migration after `rev`.
+        // Reversed, so that the slowest migration wins among equal downtimes.
         let ranges = batches.iter().rev().filter_map(range);
         match ranges.max_by_key(|range| range.likely) {
-            Some(range) => ResultCard::timed(title, &range, "longest downtime", text),
+            Some(range) => ResultCard::timed(title, &range, "down (longest)", text),
             None => ResultCard::untimed(title, "Not possible", none),
         }
     };
@@ -206,7 +206,7 @@ fn cards(plan: &Plan, batches: &[Batch], links: &str) -> Vec<ResultCard> {
     let mut failure = longest(
         FAILURE,
         |batch| batch.times.unplanned.is_ok().then_some(batch.ranges.outage),
-        "One VM restarts on another host. Many at once take longer.".to_owned(),
+        "The time for one VM to restart alone. Many at once take longer.".to_owned(),
         "No VM restarts on another host.",
     );
     let stays_down = |batch: &Batch| batch.times.unplanned.is_err_and(is_shortfall);

@@ -10,6 +10,7 @@ use headroom::migration::estimate::Scenario;
 use headroom::migration::{Environment, Outcome, VmInputs, help, migration_times};
 use headroom::model::Plan;
 use headroom::report::migration::rounded_time;
+use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, count};
 use headroom::{Memory, estimate};
 use serde::{Deserialize, Serialize};
@@ -24,6 +25,8 @@ const SPEEDS: [u64; 4] = [1, 10, 25, 100];
 /// Everything that the calculator shows for valid inputs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Calculation {
+    /// The main inputs in one line, for screens that show the results above them.
+    pub subject: String,
     /// Live migration, quick migration and host failure.
     pub cards: Vec<ResultCard>,
     pub chart: TimeChart,
@@ -57,6 +60,7 @@ pub fn calculate(texts: &Texts) -> Result<Calculation, Errors> {
     let all = all.collect::<Result<Vec<AtSpeed>, Errors>>()?;
     let own = &all[position];
     Ok(Calculation {
+        subject: own.subject(),
         cards: own.cards(),
         chart: chart(&all, own),
         takeaway: takeaway::takeaway(&all, own),
@@ -115,6 +119,17 @@ impl AtSpeed {
 
     fn has_local_disks(&self) -> bool {
         self.scenario.vm.local_disks
+    }
+
+    fn subject(&self) -> String {
+        let Scenario { inputs, vm, .. } = &self.scenario;
+        let links = Environment::of(&self.plan).network.links.value;
+        let workload = vm.workload.profile.word().phrase;
+        format!(
+            "{} VM, {workload} workload, {links} × {}",
+            inputs.assigned,
+            ethernet(self.speed)
+        )
     }
 
     fn cards(&self) -> Vec<ResultCard> {

@@ -92,6 +92,7 @@ fn result(found: &Calculation) -> Html {
     };
     html! {
         <>
+            <p class="migration-subject">{ &found.subject }</p>
             { results::cards(&found.cards, Some("Best")) }
             <Card title="Would a faster link help?" class="time-chart-card" actions={results::legend()}>
                 { results::chart(&found.chart, "Method and link") }

@@ -13,7 +13,7 @@ use crate::report::migration::inputs::{Errors, Input, Texts};
 const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
 const LINK_SPEEDS: [&str; 5] = ["1", "10", "25", "40", "100"];
 
-/// The texts of the form, and the worker's verdict on them.
+/// The texts of the form, with the worker's values and errors.
 #[derive(Properties, PartialEq)]
 pub struct FormProps {
     pub texts: Texts,

@@ -60,11 +60,7 @@ pub fn legend() -> Html {
 /// A table with a bar in each row. `first` is the header of the names.
 pub fn chart(chart: &TimeChart, first: &'static str) -> Html {
     let tick = |(at, label): &(f64, String)| {
-        let anchor = match *at {
-            0.0 => "start",
-            94.0.. => "end",
-            _ => "middle",
-        };
+        let anchor = if *at == 0.0 { "start" } else { "middle" };
         html! {
             <>
                 <text x={percent(*at)} y="12" text-anchor={anchor}>{ label }</text>

@@ -8,7 +8,7 @@ use crate::ask::migration::PatchWindow;
 use crate::kit::answer::blocks;
 use crate::kit::chart::Chart;
 use crate::kit::table::Paper;
-use crate::kit::{Card, icon, use_request};
+use crate::kit::{Card, Folded, icon, use_request};
 
 /// The parts of the tab that act on the plan.
 #[derive(Properties, PartialEq)]
@@ -50,7 +50,9 @@ pub fn Window(props: &WindowProps) -> Html {
                             </Card>
                         </div>
                     </div>
-                    <Card title="Details" class="migration-details">{ blocks(&found.details) }</Card>
+                    <Folded title="Schedule, drains and calculation">
+                        <div class="migration-details">{ blocks(&found.details) }</div>
+                    </Folded>
                 </>
             }
         }

@@ -1,0 +1,76 @@
+// The tabs of the Migration section that describe a cluster.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { launchBrowser, openDetails, openPage, openView, partOf, servePage, settled } from './harness.mjs';
+
+const LIBVIRT_LOG = `Job type: Completed
+Operation: Outgoing migration
+Time elapsed: 9100 ms
+Data processed: 3.702 GiB
+Memory processed: 3.700 GiB
+Memory total: 4.016 GiB
+Memory bandwidth: 421.000 MiB/s
+Total downtime: 92 ms`;
+
+test('the migration times of a cluster', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/migration' });
+  const slowest = partOf(page, 'Slowest migrations');
+  const longestTotal = () => slowest.getByRole('row').nth(1).getByRole('cell').nth(1).innerText();
+
+  await t.test('state the number of links, and follow it', async () => {
+    await slowest.getByText('over 2 links of 10 GbE').waitFor();
+    const withTwo = await longestTotal();
+    await page.getByLabel('Links', { exact: true }).fill('1');
+    await slowest.getByText('over 1 link of 10 GbE').waitFor();
+    assert.notEqual(await longestTotal(), withTwo);
+    assert.ok((await partOf(page, 'Times per VM').getByRole('row').count()) > 3);
+  });
+
+  await t.test('have a distinct line for each link speed', async () => {
+    await openDetails(page.locator('#curves details'));
+    const lines = page.locator('#curves [data-row="0"] path:not(.grid)');
+    await lines.first().waitFor({ state: 'attached' });
+    const colors = await lines.evaluateAll((all) => all.map((line) => getComputedStyle(line).stroke));
+    assert.ok(colors.length >= 3);
+    assert.equal(new Set(colors).size, colors.length);
+  });
+
+  await t.test('give the patch window with its timeline and schedule', async () => {
+    await openView(page, 'maintenance');
+    const duration = partOf(page, 'Patch window');
+    await duration.getByText('Patching 12 hosts').waitFor();
+    const before = await duration.innerText();
+    assert.match(before, /\d(\.\d)? h in total\s+Likely range/);
+    await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor();
+    await page.getByText('Schedule, drains and calculation').click();
+    await page.getByText('Schedule (h:mm:ss from the start)').click();
+    await page.getByRole('rowheader', { name: 'hv12' }).waitFor();
+    assert.doesNotMatch(await page.locator('#view').innerText(), /min \d\d s/);
+    await page.getByLabel('Host patch time in minutes').fill('60');
+    await settled(page);
+    await page.getByText('60 min to patch').waitFor();
+    assert.notEqual(await duration.innerText(), before);
+  });
+
+  await t.test('are calibrated from a log, which can be undone', async () => {
+    await openView(page, 'migration');
+    const assumed = await longestTotal();
+    await openView(page, 'calibrate');
+    const log = page.getByLabel('Paste a migration log');
+    const read = page.getByRole('button', { name: 'Read the log' });
+    await log.fill('not a log');
+    await read.click();
+    await page.getByRole('alert').getByText('No completed live migration was found').waitFor();
+    assert.equal(await log.inputValue(), 'not a log');
+    await log.fill(LIBVIRT_LOG);
+    await read.click();
+    await page.getByRole('button', { name: 'Apply these values' }).click();
+    await page.getByRole('link', { name: 'See the new times' }).click();
+    await slowest.waitFor();
+    await settled(page);
+    assert.notEqual(await longestTotal(), assumed);
+    await page.getByRole('button', { name: 'Undo', exact: true }).click();
+    await slowest.getByRole('cell', { name: assumed, exact: true }).first().waitFor();
+  });
+  assert.deepEqual(problems, []);
+});
