@@ -10,7 +10,8 @@ Data processed: 3.702 GiB
 Memory processed: 3.700 GiB
 Memory total: 4.016 GiB
 Memory bandwidth: 421.000 MiB/s
-Total downtime: 92 ms`;
+Total downtime: 92 ms
+Setup time: 8 ms`;
 
 test('the migration times of a cluster', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/migration' });

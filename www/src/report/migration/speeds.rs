@@ -41,14 +41,20 @@ pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<TextSection> {
             .chain([(Tone::Point, "Your VMs".to_owned())])
             .collect(),
     };
-    let note = "A cross marks where migration stops converging.";
+    let mut marks = grid.rows.iter().flat_map(|row| &row.marks);
+    let has_cross = marks.any(|mark| mark.tone == Tone::Bad);
+    let mut blocks = vec![Block::Picture(drawing)];
+    blocks.extend(
+        has_cross
+            .then(|| Block::Note("A cross marks where migration stops converging.".to_owned())),
+    );
+    blocks.push(Block::details(
+        "Chart data",
+        vec![Block::Table(table(&grid))],
+    ));
     Some(TextSection {
         headline: String::new(),
-        blocks: vec![
-            Block::Picture(drawing),
-            Block::Note(note.to_owned()),
-            Block::details("Chart data", vec![Block::Table(table(&grid))]),
-        ],
+        blocks,
     })
 }
 
