@@ -5,7 +5,8 @@ use std::rc::Rc;
 use headroom::base::Status;
 use headroom::base::words::counted;
 use headroom::model::{FailureUnit, Plan};
-use headroom::{Check, CheckState};
+use headroom::report::VerdictText;
+use headroom::{Check, CheckState, SummaryStatus};
 use yew::prelude::*;
 
 use super::Page;
@@ -115,7 +116,7 @@ pub fn header(page: Page<'_>) -> Html {
                             { for staleness(model).map(|text| html! { <em>{ " " }{ text }</em> }) }
                         </output>
                     </h1>
-                    <p class="detail soft">{ without_domain(plan, &text.detail) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
+                    <p class="detail soft">{ without_domain(plan, &detail(text)) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
                 </div>
                 { target(page, answers) }
             </div>
@@ -123,6 +124,24 @@ pub fn header(page: Page<'_>) -> Html {
                 { for text.summary.checks.iter().map(|check| tile(page, check)) }
             </ul>
         </section>
+    }
+}
+
+/// The reason for a status that needs attention. Otherwise, how much of the status is assumed.
+fn detail(text: &VerdictText) -> String {
+    if text.summary.status != SummaryStatus::Safe {
+        return text.detail.clone();
+    }
+    let checks = text.summary.checks.iter();
+    match checks
+        .filter(|check| check.state == CheckState::Assumed)
+        .count() as u64
+    {
+        0 => "Every check that applies passes.".to_owned(),
+        assumed => format!(
+            "No check fails. {} assumed, not confirmed.",
+            counted(assumed, "check is", "checks are")
+        ),
     }
 }
 
