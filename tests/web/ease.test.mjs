@@ -2,31 +2,19 @@
 // nothing behind, and take back whatever was done?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openPage, openPlan, openView, servePage, settled, viewOf } from './harness.mjs';
+import { chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, ROUTES, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
-const name = (page) => page.getByLabel('Plan name');
 const memory = (page) => page.locator('#host-0-hosts---memoryMib');
 const saved = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
 const press = async (page, ...keys) => { for (const key of keys) await page.keyboard.press(key); };
-
-/** Opens an entry of the menu of plans. */
-async function choose(page, entry) {
-  await page.locator('.menu > summary').click();
-  await page.locator('.menu').getByRole('button', { name: entry }).click();
-}
 
 test('at 200 % nothing is cut off, and what has the focus is in sight', async (t) => {
   // What is left of a window of 1440 × 900.
   const options = { viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 };
   const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
-  const strip = await page.locator('.strip').boundingBox();
-  assert.ok(strip.height <= 450 * 0.3, `the verdict is ${strip.height} pixels high`);
-  const tabs = page.getByRole('tab');
-  for (let at = 0; at < await tabs.count(); at += 1) {
-    const title = (await tabs.nth(at).innerText()).trim();
-    // It has no tabs, and is shown on a wall.
-    if (title === 'Present') continue;
-    await tabs.nth(at).click();
+  // The reports and the presentation repeat the other views.
+  for (const title of Object.keys(ROUTES).filter((key) => !['report', 'present'].includes(key))) {
+    await openView(page, title);
     await settled(page);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(width <= 720, `${title}: ${width} pixels wide`);
@@ -42,8 +30,8 @@ test('at 200 % nothing is cut off, and what has the focus is in sight', async (t
       const focused = document.activeElement;
       if (!focused.closest('main')) return null;
       const { top, bottom } = focused.getBoundingClientRect();
-      const above = document.querySelector('.strip').getBoundingClientRect().bottom;
-      const below = document.querySelector('.rail').getBoundingClientRect().top;
+      const above = document.querySelector('.top').getBoundingClientRect().bottom;
+      const below = document.querySelector('.side').getBoundingClientRect().top;
       return bottom > above && top < below ? null : `${focused.outerHTML.slice(0, 120)}: ${top} to ${bottom}`;
     });
     assert.equal(hidden, null, `stop ${stop}`);
@@ -58,12 +46,11 @@ test('every dialog fits a telephone, without scrolling sideways', async (t) => {
   const inventory = { name: 'vms.csv', mimeType: 'text/csv', buffer: Buffer.from(`VM,Memory (GiB),vCPUs,Host\n${'long-name-'.repeat(9)},8,2,h1\n`) };
   const dialogs = {
     Share: button('Share'),
-    Export: button('Export'),
-    'Why?': button('Why?'),
-    'Other examples…': () => choose(page, 'Other examples…'),
-    'Plans in this browser…': () => choose(page, 'Plans in this browser…'),
+    Export: () => chooseFromMenu(page, 'Export…'),
+    'Other examples…': () => chooseFromMenu(page, 'Other examples…'),
+    'Plans in this browser…': () => chooseFromMenu(page, 'Plans in this browser…'),
     'More migration settings…': async () => {
-      await openPlan(page);
+      await openView(page, 'plan/network');
       await button('More migration settings…')();
     },
     'How is this calculated?': async () => {
@@ -72,8 +59,8 @@ test('every dialog fits a telephone, without scrolling sideways', async (t) => {
       await page.locator('dialog').getByRole('columnheader', { name: 'Source' }).first().waitFor();
     },
     'an import': async () => {
-      await page.locator('input[type=file]').setInputFiles(inventory);
-      await page.getByText(/The plan will have/).waitFor();
+      await page.locator('.menu input[type=file]').setInputFiles(inventory);
+      await page.getByRole('dialog').locator('button.primary').waitFor();
     },
   };
   for (const [what, open] of Object.entries(dialogs)) {
@@ -111,14 +98,15 @@ test('dialogs that are cancelled leave nothing behind, and the focus where it wa
     return { elements, nodes: of('Nodes'), listeners: of('JSEventListeners') };
   };
   const cancel = async (words) => {
-    const opener = page.getByRole('button', { name: words, exact: true });
-    await opener.click();
+    const isInMenu = words !== 'Share';
+    const opener = isInMenu ? page.locator('.menu > summary') : page.getByRole('button', { name: words, exact: true });
+    await (isInMenu ? chooseFromMenu(page, words) : opener.click());
     await page.getByRole('dialog').waitFor();
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     assert.ok(await opener.evaluate((button) => button === document.activeElement), words);
   };
-  const all = async () => { for (const words of ['Share', 'Export', 'Why?']) await cancel(words); };
+  const all = async () => { for (const words of ['Share', 'Export…', 'Keyboard shortcuts']) await cancel(words); };
   await all();
   const before = await counted();
   for (let time = 0; time < 20; time += 1) await all();
@@ -149,10 +137,10 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   t.diagnostic(`${await tabTo('[data-host]', 8)} steps to the hosts`);
   // All hosts are one stop: arrow keys lead from one to the next.
   await press(page, 'ArrowDown', 'Enter');
-  await page.locator('.strip').getByText(/^Simulated:/).waitFor();
+  await page.locator('main').getByText(/^Simulated:/).waitFor();
   assert.equal(await page.locator('[data-host="2"]').getAttribute('aria-pressed'), 'true');
   await press(page, 'Enter');
-  await page.locator('.strip').getByText(/^Simulated:/).waitFor({ state: 'detached' });
+  await page.locator('main').getByText(/^Simulated:/).waitFor({ state: 'detached' });
   await press(page, 'g', 'p');
   await viewOf(page, 'plan').waitFor();
   await page.locator('main').focus();
@@ -174,17 +162,17 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   assert.deepEqual(problems, []);
 });
 
-test('tabs, chips, hosts, pairs and rows are one stop of the Tab key each', async (t) => {
+test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const stops = (group) => page.locator(group).evaluateAll((groups) => groups.map((group) =>
     [...group.querySelectorAll('a, button, input, select, [tabindex]')]
       .filter((element) => element.tabIndex >= 0 && !element.disabled && element.checkVisibility()).length));
   for (const [view, group] of [
-    ['Overview', '.rail'],
-    ['Overview', '.strip .chips'],
-    ['Hosts', '.hosts'],
-    ['Plan', '.row-heads'],
-    ['Plan', '.rows'],
+    ['hosts', '.tabs'],
+    ['hosts', 'nav.seg'],
+    ['hosts', '[data-arrows]:has([data-host])'],
+    ['plan', '.row-heads'],
+    ['plan/vms', '.rows'],
   ]) {
     await openView(page, view);
     await settled(page);
@@ -194,13 +182,9 @@ test('tabs, chips, hosts, pairs and rows are one stop of the Tab key each', asyn
   await openView(page, 'failures');
   await page.locator('.losses > div').first().waitFor();
   assert.deepEqual(await stops('.losses > div:first-child'), [1]);
-  // Arrow keys lead to the last chip that lets something happen.
-  const chips = page.locator('.strip .chips button');
-  await chips.first().focus();
-  await press(page, 'End');
-  assert.ok(await chips.last().evaluate((chip) => chip === document.activeElement));
-  await press(page, 'Enter');
-  await page.locator('.strip').getByText(/^Simulated:/).waitFor();
+  await page.locator('.tabs [aria-current]').focus();
+  await press(page, 'ArrowRight', 'Enter');
+  await viewOf(page, 'growth').waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -208,8 +192,9 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   /** Calls the plan so, and waits until that is kept; what is kept then. */
   const call = async (text) => {
-    await name(page).fill(text);
-    await name(page).blur();
+    const name = await openField(page, 'plan-name');
+    await name.fill(text);
+    await name.blur();
     await page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1')?.includes(`"${text}"`), text);
     return saved(page);
   };
@@ -231,7 +216,7 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
     const done = [];
     for (let at = 0; at < 120; at += 1) {
       // Everything that changes the plan in place; buttons with “…” open a dialog.
-      const controls = [...document.querySelectorAll('main :is(.field input, .field select, .row-heads button, .reset, .add, .row-more button, .unfold)')]
+      const controls = [...document.querySelectorAll('main :is(.tabs a, .field input, .field select, .row-heads button, .reset, .add, .row-more button, .unfold)')]
         .filter((control) => !control.disabled && control.checkVisibility() && !control.textContent.endsWith('…'));
       const control = one(controls);
       if (control.matches('select')) {
@@ -264,7 +249,7 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
   const steps = await through('Undo');
   t.diagnostic(`${done.length} actions were ${steps} steps`);
   assert.ok(steps > 20 && steps < 200, `${steps} steps`);
-  assert.match(await name(page).inputValue(), /^Example/);
+  assert.match(await (await openField(page, 'plan-name')).inputValue(), /^Example/);
   await page.getByRole('button', { name: 'Redo', exact: true }).click();
   await kept(first).catch(async () => assert.equal(await saved(page), first, done.join(', ')));
   await through('Redo');
@@ -284,7 +269,7 @@ test('an answer that no worker gives is told of, and there as soon as one does',
     await worker.evaluate(() => { setTimeout(() => { throw new Error('This worker is broken.'); }); });
   }
   const failure = 'The calculation failed. Reload the page.';
-  for (const view of ['Maintenance', 'Failures']) {
+  for (const view of ['maintenance', 'failures']) {
     await openView(page, view);
     await viewOf(page, view).getByText(failure).first().waitFor();
   }
@@ -298,7 +283,7 @@ test('pairs of very many hosts are not looked at one by one, and that is said', 
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openPlan(page);
   await page.locator('#host-1-hosts---count').fill('900');
-  await page.locator('.strip').getByText(/of 909 hosts/).first().waitFor();
+  await verdictOf(page).getByText(/of 909 hosts/).first().waitFor();
   await openView(page, 'failures');
   await viewOf(page, 'failures').getByText(/too many pairs of hosts/).waitFor();
   assert.deepEqual(problems, []);

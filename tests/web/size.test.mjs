@@ -1,9 +1,9 @@
 // How much does a visit transfer?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openPage, openView, servePage, settled, sizes } from './harness.mjs';
+import { launchBrowser, openField, openPage, openView, servePage, settled, sizes } from './harness.mjs';
 
-/** Bytes before the verdict of the example is painted, compressed with brotli: the document, which holds its style and one script. */
+/** Bytes before the start page is painted, compressed with brotli: the document, which holds its style and one script. */
 const PAINTED = 30_000;
 /** Bytes that somebody has loaded who has edited the plan. */
 const EDITING = 1_300_000;
@@ -28,14 +28,14 @@ test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at
   t.diagnostic(`${painted} bytes until the first paint`);
   assert.ok(painted <= PAINTED, `${painted} bytes`);
   assert.ok(!Object.keys(files).some((name) => name.endsWith('.css')), 'a style sheet of its own');
-  await page.getByLabel('Plan name').fill('Edited');
+  await (await openField(page, 'plan-name')).fill('Edited');
   await page.waitForLoadState('networkidle');
   await page.waitForTimeout(1_000);
   const later = check(EDITING).filter((name) => /^headroom_(shared|usual)-/.test(name));
   assert.equal(later.length, 2);
   const live = later.reduce((rest, name) => rest - files[name].brotli, transferred().total);
   t.diagnostic(`${live} bytes until the page is live`);
-  for (const view of ['Failures', 'Migration', 'Maintenance', 'Outage', 'Growth', 'Validate', 'Rules']) {
+  for (const view of ['failures', 'calculator', 'migration', 'maintenance', 'outage', 'growth', 'size', 'readiness', 'rules']) {
     await openView(page, view);
     await settled(page);
   }

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { dist, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { dist, launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 test('the page starts below any path without an error and without a request elsewhere', async (t) => {
   const served = await servePage(t, { below: '/some/where/' });
@@ -51,8 +51,8 @@ test('a browser that cannot start the app says so', async (t) => {
   const page = await context.newPage();
   await page.goto(served.url);
   await page.getByRole('alert').getByText(/could not be (started|loaded).*try again/s).waitFor();
-  // The answers about the example are there all the same.
-  await page.getByText('Any 1 of 12 hosts can fail').first().waitFor();
+  // The start page is there all the same.
+  await page.getByText('Check my cluster').first().waitFor();
 });
 
 test('a script that is missing is asked for once more', async (t) => {
@@ -77,11 +77,11 @@ test('a part of the module that does not arrive is told of where it is missed, a
   served.refused = /^headroom_(views|usual)/;
   const { page } = await openPage(await launchBrowser(t), served);
   const failure = 'The calculation failed. Reload the page.';
-  await page.getByRole('group', { name: 'Next steps' }).getByText(failure).waitFor();
+  await page.locator('.fix-card').getByText(failure).waitFor();
   await openView(page, 'maintenance');
-  await viewOf(page, 'maintenance').getByText(failure).waitFor();
+  await viewOf(page, 'maintenance').getByText(failure).first().waitFor();
   // Verdicts need none of the parts, and plans are kept without them.
-  await page.getByLabel('Plan name').fill('Without parts');
+  await (await openField(page, 'plan-name')).fill('Without parts');
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without parts'));
   served.refused = null;
   await openView(page, 'overview');
@@ -89,7 +89,7 @@ test('a part of the module that does not arrive is told of where it is missed, a
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
 });
 
-test('the verdict is painted before any module has arrived, and nothing moves when the app takes over', async (t) => {
+test('the start page is painted before any module has arrived, and nothing moves when the app takes over', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t, { viewport: { width: 1440, height: 900 } });
   let release;
@@ -105,12 +105,12 @@ test('the verdict is painted before any module has arrived, and nothing moves wh
       .observe({ type: 'layout-shift', buffered: true });
   });
   await page.goto(served.url);
-  const verdict = page.locator('.verdict').getByText('Any 1 of 12 hosts can fail');
-  await verdict.waitFor();
-  const before = await verdict.boundingBox();
+  const task = page.locator('main').getByText('Check my cluster').first();
+  await task.waitFor();
+  const before = await task.boundingBox();
   release();
   await page.waitForFunction(() => document.documentElement.dataset.started !== undefined);
-  assert.deepEqual(await verdict.boundingBox(), before);
+  assert.deepEqual(await task.boundingBox(), before);
   await page.waitForTimeout(500);
   assert.deepEqual(await page.evaluate(() => shifts), []);
 });
@@ -124,7 +124,7 @@ test('after the first visit the page opens without a connection, and a new versi
   await context.setOffline(true);
   await page.reload();
   await page.waitForFunction(() => document.documentElement.dataset.started !== undefined);
-  await page.getByLabel('Plan name').fill('Without a connection');
+  await (await openField(page, 'plan-name')).fill('Without a connection');
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without a connection'));
   await openView(page, 'maintenance');
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });

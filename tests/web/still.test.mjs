@@ -1,7 +1,7 @@
 // Does everything stay where it is: while the page loads, while somebody types, while hosts fail?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appStarted, launchBrowser, openPage, openPlan, openView, servePage, settled } from './harness.mjs';
+import { appStarted, launchBrowser, openField, openPage, openView, servePage, settled } from './harness.mjs';
 
 /** A browser that notes what moves: also right after a key or a click, which browsers forgive. */
 async function watching(t, width) {
@@ -21,7 +21,7 @@ async function watching(t, width) {
 /** What has moved since it was last asked, when all answers are there. */
 async function moved(page) {
   await page.waitForTimeout(500);
-  await page.locator('.strip.pending').waitFor({ state: 'detached' });
+  await page.locator('[aria-label=Verdict].pending').waitFor({ state: 'detached' });
   await settled(page);
   await page.waitForTimeout(200);
   return page.evaluate(() => globalThis.moved.splice(0));
@@ -32,7 +32,7 @@ for (const width of [1440, 390]) {
     const [served, context] = [await servePage(t), await watching(t, width)];
     const page = await context.newPage();
     const found = {};
-    const views = ['', 'plan', 'hosts', 'hosts&failed=10,11', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth', 'readiness', 'rules', 'short'];
+    const views = ['', 'new', 'calculator', 'size', 'overview', 'checks', 'moves', 'plan', 'plan/vms', 'hosts', 'hosts&failed=10,11', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth', 'readiness', 'rules', 'short'];
     for (const view of views) {
       await page.goto('about:blank');
       await page.goto(`${served.url}#/${view}`);
@@ -58,15 +58,14 @@ for (const width of [1440, 390]) {
       await input.press('Control+a');
       await page.keyboard.type(text, { delay: 60 });
     });
-    await typed('the name', page.getByLabel('Plan name'), 'Mine');
+    await typed('the name', await openField(page, 'plan-name'), 'Mine');
     await openView(page, 'hosts');
     for (const [turn, number] of [10, 11, 10, 11].entries()) {
       const host = page.locator(`[data-host="${number}"]`);
       await still(`click ${turn + 1} on a host`, host, () => host.click());
     }
-    await openPlan(page);
-    await typed('the number of failures', page.getByRole('textbox', { name: 'Failures to tolerate' }), '2');
-    await typed('a size of hosts', page.locator('#host-0-hosts---memoryMib'), '128');
+    await typed('the number of failures', await openField(page, 'setting-policy-tolerate'), '2');
+    await typed('a size of hosts', await openField(page, 'host-0-hosts---memoryMib'), '128');
     assert.equal(JSON.stringify(found, null, 1), '{}');
     assert.deepEqual(problems, []);
   });

@@ -1,48 +1,52 @@
 // Is every view accessible, in its place, and small enough? And does the page stand whatever is done to it?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, servePage } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf } from './harness.mjs';
+import { importUnsafeCluster } from './sample-plans.mjs';
 
-/** Waits until nothing is worked out any more. That there is nothing to be said is an answer, too. */
-const settled = (page) =>
-  page.waitForFunction(
-    () => [...document.querySelectorAll('.state')].every((state) => !state.textContent.startsWith('Calculating')),
-    null,
-    { timeout: 60_000 },
-  );
+/** The statuses on the screen, except those that are labeled as belonging to another plan or placement. */
+const statuses = (page) => page.evaluate(() => {
+  const isOther = (element) => element.closest('.is-proposed, .proposal-banner, [data-other-plan]');
+  const shown = [...document.querySelectorAll('.pill, .status, .word, td')].filter((element) => element.checkVisibility() && !isOther(element));
+  const words = shown.map((element) => element.innerText.trim()).filter((text) => /^(Safe|Tight|Not safe)$/.test(text));
+  return [...new Set(words)];
+});
 
-async function eachView(page, look) {
-  const tabs = page.getByRole('tab');
-  for (let at = 0; at < await tabs.count(); at += 1) {
-    const title = (await tabs.nth(at).innerText()).trim();
-    await tabs.nth(at).click();
-    await settled(page);
-    await look(title);
-  }
-}
-
-for (const [what, options, most] of [
-  ['wide and light', { viewport: { width: 1440, height: 900 } }, { width: 1440, height: 900 }],
-  ['narrow and dark', { viewport: { width: 390, height: 844 }, colorScheme: 'dark' }, { width: 390, height: Infinity }],
-]) {
-  test(`every view is accessible and in its place, ${what}`, async (t) => {
-    const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
-    await page.evaluate(() => { location.hash = '#/&failed=10,11'; });
+for (const [what, options, status, prepare] of [
+  ['an unsafe import, wide and light', { viewport: { width: 1440, height: 900 } }, 'Not safe', importUnsafeCluster],
+  ['the example with two failed hosts, narrow and dark', { viewport: { width: 390, height: 844 }, colorScheme: 'dark' }, 'Safe', async (page) => {
+    await page.evaluate(() => { location.hash = '#/hosts&failed=10,11'; });
     await page.getByText('Simulated:').first().waitFor();
-    await eachView(page, async (title) => {
-      await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
-      assert.deepEqual(await accessibilityProblems(page), [], title);
-      const { scrollWidth, scrollHeight } = await page.evaluate(() => {
-        const { scrollWidth, scrollHeight } = document.documentElement;
-        return { scrollWidth, scrollHeight };
-      });
-      assert.ok(scrollWidth <= most.width && scrollHeight <= most.height, `${title}: ${scrollWidth} × ${scrollHeight}`);
-      if (!['Full report', 'Short report'].includes(title)) {
-        const rows = await page.locator('main :is(tr, .row, .lane)').count();
-        assert.ok(rows <= 600, `${title}: ${rows} rows`);
-      }
-    });
-    assert.deepEqual(problems, []);
+  }],
+]) {
+  test(`every view is accessible, fits the window and shows one status: ${what}`, async (t) => {
+    const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
+    await prepare(page);
+    const found = [];
+    for (const key of Object.keys(ROUTES)) {
+      const expect = (holds, problem) => holds || found.push(`${key}: ${problem}`);
+      await openView(page, key);
+      await settled(page);
+      const filled = await page.locator('.primary:visible').allInnerTexts();
+      expect(filled.length <= 1, `filled buttons: ${filled}`);
+      // The full report repeats the other views.
+      if (key !== 'report') await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
+      await page.waitForTimeout(100);
+      await settled(page);
+      for (const problem of await accessibilityProblems(page)) expect(false, problem);
+      const shown = await statuses(page);
+      expect(shown.every((word) => word === status), `statuses: ${shown}`);
+      const scrolling = await page.evaluate(() => [document.documentElement, ...document.querySelectorAll('main, main *')]
+        .filter((element) => element.scrollWidth > element.clientWidth + 1 && !element.matches('textarea, :has(> table)'))
+        .filter((element) => element === document.documentElement || ['auto', 'scroll'].includes(getComputedStyle(element).overflowX))
+        .map((element) => element.cloneNode().outerHTML));
+      expect(scrolling.length === 0, `scrolls sideways: ${scrolling}`);
+      const height = await page.evaluate(() => document.documentElement.scrollHeight);
+      expect(options.viewport.width < 1024 || key === 'present' || height <= options.viewport.height, `${height} pixels high`);
+      const rows = await page.locator('main :is(tr, .row, .lane, .load-row)').count();
+      expect(key === 'report' || rows <= 600, `${rows} rows`);
+    }
+    assert.deepEqual([...found, ...problems], []);
   });
 }
 
@@ -50,8 +54,8 @@ test('a plan of 64 hosts and 8,000 VMs is edited without a delay, with few rows 
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const vms = Array.from({ length: 8_000 }, (_, at) => ({ name: `vm${at}`, memoryMib: [2048, 4096, 8192, 16384][at % 4], vcpus: 2 }));
   const plan = { format: 'headroom-plan', version: 1, name: 'Large', platform: 'proxmox-ve', hosts: [{ name: 'host1', count: 64, memoryMib: 1_572_864, cores: 96 }], vms };
-  await page.locator('input[type=file]').setInputFiles({ name: 'large.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
-  await page.locator('.strip').getByText(/of 64 hosts/).first().waitFor();
+  await page.locator('.menu input[type=file]').setInputFiles({ name: 'large.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
+  await verdictOf(page).getByText(/of 64 hosts/).first().waitFor();
   const beyond = () => page.evaluate(() => {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
     return { sideways: scrollWidth - clientWidth, down: scrollHeight - clientHeight };
@@ -60,8 +64,8 @@ test('a plan of 64 hosts and 8,000 VMs is edited without a delay, with few rows 
   await settled(page);
   assert.equal((await beyond()).sideways, 0);
   await page.setViewportSize({ width: 1440, height: 900 });
-  for (const view of ['Plan', 'Hosts', 'Placement', 'Migration', 'Plan']) {
-    await page.getByRole('tab', { name: view, exact: true }).click();
+  for (const view of ['plan', 'hosts', 'placement', 'migration', 'plan/vms']) {
+    await openView(page, view);
     await settled(page);
     const rows = await page.locator('main :is(tr, .row, .lane)').count();
     assert.ok(rows <= 600, `${view}: ${rows} rows`);
@@ -115,7 +119,7 @@ test('2,000 actions of somebody who tries everything leave the page standing', a
     // What a person can reach: the dialog on top, or the page where none is open.
     const reachable = () => {
       const open = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
-      return [...open.querySelectorAll('button, input, select, summary, a[role=tab]')]
+      return [...open.querySelectorAll('button, input, select, summary, a[href^="#/"]')]
         .filter((control) => !control.disabled && control.type !== 'file' && control.checkVisibility());
     };
     let done = 0;
@@ -153,23 +157,21 @@ test('2,000 actions of somebody who tries everything leave the page standing', a
   }
   // And it leaves the screens of a presentation.
   await page.keyboard.press('Escape');
-  await page.getByRole('tab', { name: 'Overview', exact: true }).click();
+  await openView(page, 'overview');
   await page.waitForTimeout(2_000);
   assert.deepEqual(problems.filter((problem) => !/ERR_ABORTED|File chooser dialog/.test(problem)), []);
-  // What is shown is what a fresh page says about the same plan, in which all hosts run.
-  const revive = page.locator('.strip').getByRole('button', { name: 'Restore' });
-  if (await revive.count()) await revive.click();
-  const verdict = (page) => page.locator('.strip .verdict').innerText();
+  // What is shown is what a fresh page says about the same plan.
+  const verdict = (page) => verdictOf(page).innerText();
   if (await page.evaluate(() => localStorage.getItem('headroom.plan.v1'))) {
     // A text that is no value is no part of the plan: Undo takes it back, after whatever was done later.
     const undo = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Undo' });
-    const isStale = async () => await page.locator('.strip.stale').count() > 0 && await undo.isEnabled();
+    const isStale = async () => await page.locator('.verdict-card.stale').count() > 0 && await undo.isEnabled();
     for (let steps = 0; steps < 200 && await isStale(); steps += 1) {
       await undo.click();
       await page.waitForTimeout(100);
     }
     await page.waitForTimeout(2_000);
-    const isOutdated = await page.locator('.strip.stale').count();
+    const isOutdated = await page.locator('.verdict-card.stale').count();
     const before = isOutdated ? 'No verdict yet: the plan has errors.' : await verdict(page);
     const fresh = (await openPage(context, served)).page;
     await fresh.waitForTimeout(1_000);
