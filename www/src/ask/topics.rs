@@ -36,7 +36,7 @@ impl Ask for Topic {
 }
 
 /// The number of moves for the overview's placement card.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FewestMoves;
 
 impl Ask for FewestMoves {

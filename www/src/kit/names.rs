@@ -1,5 +1,6 @@
 //! Shortens names by removing their common prefix and suffix.
 
+use headroom::advice::change::is_new;
 use headroom::model::Plan;
 
 /// What long names have in common: `dublin-prod-` at their beginning, `.example.com` at their end.
@@ -56,13 +57,14 @@ fn same(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> u
 /// The domain that the names of all hosts end with, including its leading dot. Addresses have none.
 pub fn shared_domain(plan: &Plan) -> Option<&str> {
     let domain_of = |name: &str| name.find('.').filter(|dot| *dot > 0);
-    let first = &plan.hosts.first()?.name;
+    // A proposed host has no DNS name yet.
+    let mut hosts = plan.hosts.iter().filter(|host| !is_new(host));
+    let first = &hosts.clone().next()?.name;
     let domain = &first[domain_of(first)?..];
     let is_shared = |name: &str| domain_of(name).is_some_and(|dot| &name[dot..] == domain);
     let is_name = domain.contains(char::is_alphabetic) && !domain.contains(' ');
     // The members of a group may be numbered in the domain, and would lose their numbers.
     let is_distinct = |count: u32| count <= 1 || !domain.contains(char::is_numeric);
-    let mut hosts = plan.hosts.iter();
     (is_name && hosts.all(|host| is_shared(&host.name) && is_distinct(host.count)))
         .then_some(domain)
 }

@@ -6,9 +6,7 @@ use super::failure::worst_failure;
 use super::fixes::fixes;
 use super::{Page, problems, start, verdict};
 use crate::ask::topics::FewestMoves;
-use crate::browser::worker::{Heard, ask_alone};
-use crate::kit::how::About;
-use crate::kit::{FAILURE, Icon};
+use crate::kit::{Icon, use_request};
 use crate::report::key_figures::{KeyFigure, KeyFigures};
 
 /// The overview.
@@ -71,27 +69,8 @@ fn figure(figure: &KeyFigure) -> Html {
 /// The fewest moves, which a worker searches for.
 #[component]
 fn MoveCount() -> Html {
-    let about = use_context::<About>();
-    let known = use_state(|| None::<(Option<About>, Option<KeyFigure>)>);
-    {
-        let known = known.setter();
-        use_effect_with(about.clone(), move |about| {
-            let asked = about.clone();
-            let job = ask_alone(
-                FewestMoves,
-                about.as_ref().map(|about| &about.0),
-                move |heard| {
-                    if let Heard::Answer(answer) = heard {
-                        known.set(Some((asked.clone(), answer.flatten())));
-                    }
-                },
-            );
-            move || drop(job)
-        });
-    }
-    match known.as_ref().filter(|(asked, _)| *asked == about) {
-        Some((_, Some(known))) => figure(known),
-        Some((_, None)) => html! { <p class="state soft">{ FAILURE }</p> },
-        None => html! { <p class="state soft">{ "Calculating…" }</p> },
-    }
+    let request = use_request(FewestMoves);
+    let known = request.value.as_deref().and_then(Option::as_ref);
+    let known = known.filter(|_| !request.is_stale);
+    known.map_or_else(|| request.state(), figure)
 }
