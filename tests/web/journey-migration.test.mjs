@@ -50,7 +50,7 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
   await t.test('gives the same result to a recipient on another platform', async () => {
     await page.getByRole('button', { name: 'Edit' }).click();
     await page.getByLabel('Migration links').fill('2');
-    await page.getByLabel('Storage throughput').fill('2 GB/s');
+    await page.getByLabel('Storage throughput').pressSequentially('2 GB/s');
     assert.deepEqual(await timesOf(page, 'Quick migration'), ['69 s', '69 s']);
     const sent = await result(page);
     await page.getByRole('button', { name: 'Copy link' }).click();

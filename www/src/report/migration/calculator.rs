@@ -307,7 +307,7 @@ mod tests {
 
     #[test]
     fn storage_and_boot_time_change_their_results() {
-        let found = result(PlatformId::HyperV2022, "memory=64&storage=100&boot=3600");
+        let found = result(PlatformId::HyperV2022, "memory=64&storage=100&boot=60min");
         assert_eq!(found.cards[1].value, "23 min");
         assert_eq!(found.cards[2].value, "64 min");
     }

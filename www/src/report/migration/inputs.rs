@@ -77,7 +77,7 @@ pub(super) struct Values {
 /// A message for each invalid input.
 pub type Errors = Vec<(Input, String)>;
 
-const MAX_BOOT_SECONDS: u32 = 86_400;
+const MAX_BOOT_SECONDS: f64 = 86_400.0;
 
 impl Texts {
     /// Reads the parameters of an address. `platform` applies if they name none.
@@ -182,15 +182,27 @@ impl Values {
                 rate if rate.bytes_per_second() > 0 => self.storage = Some(rate),
                 _ => return Err("Enter a throughput greater than zero.".to_owned()),
             },
-            Input::Boot => match number() {
-                Ok(seconds @ 0..=MAX_BOOT_SECONDS) => self.boot_seconds = Some(seconds),
-                _ => return Err("Enter whole seconds, at most 86,400.".to_owned()),
-            },
+            Input::Boot => {
+                let invalid = "Enter a time such as 90 s or 3 min, up to one day.";
+                self.boot_seconds = Some(parse_seconds(text).ok_or(invalid)?);
+            }
         }
         // The core does not name the invalid field, so each input is validated as it is added.
         let checked = estimate(request).map(drop);
         checked.map_err(|problem| format!("{} {}", problem.cause, problem.action))
     }
+}
+
+/// Reads a boot time in seconds or minutes. A bare number is seconds.
+fn parse_seconds(text: &str) -> Option<u32> {
+    let (number, unit) = match text.strip_suffix("min") {
+        Some(minutes) => (minutes, 60.0),
+        None => (text.strip_suffix('s').unwrap_or(text), 1.0),
+    };
+    let seconds = number.trim().parse::<f64>().ok()? * unit;
+    (0.0..=MAX_BOOT_SECONDS)
+        .contains(&seconds)
+        .then(|| seconds.round() as u32)
 }
 
 /// Percent-encodes a text, so that any typed character survives in an address.
@@ -248,7 +260,7 @@ mod tests {
             (Input::Links, "99999999999", "exceeds 255"),
             (Input::InUse, "33", "exceeds the VM's memory"),
             (Input::Storage, "0", "greater than zero"),
-            (Input::Boot, "1e9", "whole seconds"),
+            (Input::Boot, "1e9", "up to one day"),
         ] {
             let errors = defaults().with(input, text.to_owned()).parse().err();
             let errors = errors.unwrap_or_default();

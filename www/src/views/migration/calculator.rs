@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use headroom::PlatformId;
+use headroom::base::words::list;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -109,8 +110,10 @@ fn result(found: &Calculation) -> Html {
 }
 
 fn invalid(errors: &Errors) -> Html {
-    let labels: Vec<&str> = errors.iter().map(|(input, _)| input.words().1).collect();
-    let text = format!("Correct the marked input: {}.", labels.join(", "));
+    let labels = errors
+        .iter()
+        .map(|(input, _)| format!("“{}”", input.words().1));
+    let text = format!("Correct {} to see the times.", list(labels, errors.len()));
     empty_state(Icon::Migrate, "No estimate yet", &text, Html::default())
 }
 

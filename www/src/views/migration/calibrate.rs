@@ -97,7 +97,7 @@ fn Calibration(props: &CalibrationProps) -> Html {
         });
         let actions = html! { <button type="button" class="primary" {onclick}>{ "Apply these values" }</button> };
         Some(html! {
-            <Card title="Measured values" subtitle={text.headline.clone()} {actions}>{ blocks(&text.blocks) }</Card>
+            <Card title="Measured values" class="calibrate-result" subtitle={text.headline.clone()} {actions}>{ blocks(&text.blocks) }</Card>
         })
     });
     let is_applied =
