@@ -29,6 +29,7 @@ test('a chart is read with the keyboard, a pointer and a finger, and nothing mov
   const patched = (name) => chart.locator('.lane').filter({ hasText: name }).locator('rect.work');
   await patched('hv02').hover();
   assert.match(await said.innerText(), /^hv02: patching, /);
+  assert.equal(await chart.locator('.chart-tip:visible').getAttribute('data-text'), await said.innerText());
   await patched('hv05').tap();
   assert.match(await said.innerText(), /^hv05: patching, /);
   assert.deepEqual(await place(), before);

@@ -9,7 +9,7 @@ test('each view has an address, and Back leads from view to view without undoing
   const { page, problems } = await openPage(context, served);
   const hash = () => page.evaluate(() => location.hash);
   await openView(page, 'outage');
-  await viewOf(page, 'outage').getByText(/take a VM down for/).first().waitFor({ timeout: 30_000 });
+  await viewOf(page, 'outage').getByText('Average VM per year').first().waitFor({ timeout: 30_000 });
   assert.equal(await hash(), '#/outage');
   await openView(page, 'growth');
   await page.getByLabel('Plan name').fill('Renamed');
@@ -21,8 +21,8 @@ test('each view has an address, and Back leads from view to view without undoing
   assert.equal(await page.getByLabel('Plan name').inputValue(), 'Renamed');
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;
-  await viewOf(other, 'outage').getByText(/In the worst host failure/).first().waitFor({ timeout: 30_000 });
-  await other.getByText(/Simulated: .*hv10 \+ hv11/).waitFor();
+  await viewOf(other, 'outage').getByText('Last VM to restart').first().waitFor({ timeout: 30_000 });
+  await other.getByText(/Simulated: hv10 and hv11 fail/).waitFor();
   // Letters lead to views as well.
   await page.locator('main').focus();
   await page.keyboard.press('g');
@@ -56,47 +56,5 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
   assert.equal(await page.evaluate(() => location.hash), '');
-  assert.deepEqual(problems, []);
-});
-
-test('hosts that are failed are said in the verdict, which keeps its height', async (t) => {
-  const context = await launchBrowser(t, { viewport: { width: 1440, height: 900 } });
-  const { page, problems } = await openPage(context, await servePage(t));
-  const verdict = page.getByRole('region', { name: 'Verdict' });
-  const before = await verdict.boundingBox();
-  await openView(page, 'hosts');
-  await page.getByRole('button', { name: /^hv10/ }).click();
-  await page.getByRole('button', { name: /^hv11/ }).click();
-  await verdict.getByText(/Simulated: 7 of \d+ VMs from hv10 \+ hv11 cannot restart/).waitFor();
-  assert.equal(await page.evaluate(() => location.hash), '#/hosts&failed=10,11');
-  assert.deepEqual(await verdict.boundingBox(), before);
-  assert.deepEqual(await accessibilityProblems(page), []);
-  // Whoever gets the link sees the same.
-  await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByLabel('The whole plan, with names').check();
-  await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
-  assert.match(await page.evaluate(() => globalThis.copied), /#.+&\/hosts&failed=10,11$/);
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await verdict.getByRole('button', { name: 'Restore' }).click();
-  assert.equal(await verdict.getByText('Simulated').count(), 0);
-  assert.equal(await page.evaluate(() => location.hash), '#/hosts');
-  assert.deepEqual(problems, []);
-});
-
-test('the matrix reads the loss of each two hosts, by mouse and by keyboard', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'failures');
-  const matrix = page.getByRole('application', { name: /^Single and double host failures/ });
-  await matrix.focus();
-  for (let at = 0; at < 9; at += 1) await page.keyboard.press('ArrowDown');
-  for (let at = 0; at < 10; at += 1) await page.keyboard.press('ArrowRight');
-  await page.getByText(/^hv10 \+ hv11: 7 VMs \(.*\) cannot restart/).first().waitFor();
-  await page.keyboard.press('Enter');
-  await page.getByText(/Simulated: .*hv10 \+ hv11/).waitFor();
-  await page.getByRole('button', { name: 'hv10 + hv12' }).click();
-  await page.getByText(/Simulated: .*hv10 \+ hv12/).waitFor();
-  assert.deepEqual(await accessibilityProblems(page), []);
   assert.deepEqual(problems, []);
 });

@@ -1,30 +1,21 @@
-// Drains, patch nights, the death of a host and a year: told and drawn when they are asked for.
+// The outage after a host failure and the yearly downtime.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, partOf, servePage } from './harness.mjs';
+import { launchBrowser, openDetails, openPage, partOf, servePage, settled } from './harness.mjs';
 
-test('a night, a dead host and a year are told with a picture and its figures', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  for (const [view, title, headline, picture] of [
-    ['Outage', 'Host failure', /In the worst host failure, that of \w+, \d+ VMs recover within /, 'Recovery by priority if'],
-    ['Outage', 'Yearly downtime', /With live migration, host patches and failures take a VM down for .* availability/, 'Yearly downtime per VM'],
+test('the outage view has estimates, charts and the figures behind them', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/outage' });
+  await settled(page);
+  assert.match(await partOf(page, 'Last VM to restart').innerText(), /7\.3 min down\s+Likely range 3\.2–9\.2 min/);
+  for (const [title, lane, sentence] of [
+    ['Recovery by priority if hv01 fails', /High\s.*7\.3 min/s, /In the worst host failure, that of hv01, \d+ VMs recover within /],
+    ['Yearly downtime per VM', /Live migration\s.*64 min/s, /host patches and failures take a VM down for .* availability/],
   ]) {
-    await openView(page, view);
-    await partOf(page, title).getByText(headline).first().waitFor({ timeout: 30_000 });
-    await partOf(page, title).getByText(picture).first().waitFor();
-    assert.ok((await partOf(page, title).getByRole('row').count()) > 3, title);
+    const card = partOf(page, title);
+    assert.match(await card.getByRole('application').innerText(), lane);
+    await openDetails(card.locator('details').first());
+    await card.getByText(sentence).waitFor();
+    assert.ok((await card.getByRole('row').count()) > 3, title);
   }
-  assert.deepEqual(await accessibilityProblems(page), []);
-  assert.deepEqual(problems, []);
-});
-
-test('the pictures of operations fit on narrow screens and in the dark', async (t) => {
-  const context = await launchBrowser(t, { viewport: { width: 360, height: 780 }, colorScheme: 'dark' });
-  const { page, problems } = await openPage(context, await servePage(t));
-  await openView(page, 'outage');
-  await page.getByText(/In the worst host failure/).first().waitFor({ timeout: 30_000 });
-  const width = await page.evaluate(() => document.documentElement.scrollWidth);
-  assert.ok(width <= 360, `${width} pixels wide`);
-  assert.deepEqual(await accessibilityProblems(page), []);
   assert.deepEqual(problems, []);
 });

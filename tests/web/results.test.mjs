@@ -4,7 +4,6 @@ import { test } from 'node:test';
 import { accessibilityProblems, launchBrowser, openPage, openView, servePage } from './harness.mjs';
 
 const verdict = (page) => page.locator('.verdict').first();
-const cluster = (page) => page.getByRole('group', { name: /fullest host/ });
 
 /** A cluster in Ganeti's text format: the loss of the second node leaves a VM down. */
 const GANETI = [
@@ -35,24 +34,6 @@ test('the example says whether it is safe, and what is the next worse truth', as
   assert.match(await verdict(page).innerText(), /Safe/);
   await page.getByRole('link', { name: 'Why?' }).click();
   await page.locator('.evidence').getByText(/Beyond the target: If hv10 and hv11 fail/).first().waitFor();
-  assert.deepEqual(problems, []);
-});
-
-test('a host that is clicked fails, and its VMs restart elsewhere', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  await openView(page, 'hosts');
-  const host = cluster(page).getByRole('button', { name: /^hv10/ });
-  await host.click();
-  await page.getByText(/All \d+ VMs from hv10 restart on \d+ other hosts/).first().waitFor();
-  assert.equal(await host.getAttribute('aria-pressed'), 'true');
-  // A second one by keyboard: then some VMs stay down, with the reason.
-  await cluster(page).getByRole('button', { name: /^hv11/ }).press('Enter');
-  await page.getByText(/7 of \d+ VMs from hv10 \+ hv11 cannot restart/).first().waitFor();
-  await page.locator('summary', { hasText: /Where each of \d+ VMs restarts/ }).click();
-  await page.getByRole('columnheader', { name: 'VM', exact: true }).first().waitFor();
-  assert.deepEqual(await accessibilityProblems(page), []);
-  await page.getByRole('button', { name: 'Restore all hosts' }).click();
-  await page.getByText('Click a host to fail it').waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -47,7 +47,7 @@ fn every_view_has_what_it_is_about() {
         ("hosts", "data-host=\"12\""),
         ("migration", "id=\"vm-times\""),
         ("maintenance", "id=\"night\""),
-        ("outage", "id=\"year\""),
+        ("outage", "Calculating…"),
         ("growth", "id=\"frontier\""),
         ("rules", "id=\"rules\""),
         ("report", "class=\"part\""),

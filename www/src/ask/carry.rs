@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::assess::placement;
 use super::desk::Known;
 use super::{Ask, WorkerCache};
+use crate::kit::names::without_domain;
 use crate::report::load::{Loads, units_by_host};
 
 /// A VM that is moved. VMs that must stay together move together.
@@ -23,9 +24,9 @@ pub struct Carry {
     pub which: Which,
     /// The host that it moves to; may be the same.
     pub to: u32,
-    /// Whether it may run there only from now on, or, if that is so already, anywhere.
+    /// Whether to pin it to that host, or to unpin it if it is pinned there.
     pub pins: bool,
-    /// Whether the VMs live as planned, not as they do now.
+    /// Whether to use the proposed placement instead of the current one.
     pub is_planned: bool,
 }
 
@@ -38,7 +39,7 @@ pub enum Which {
     At(f64),
 }
 
-/// What comes of it.
+/// The result of a move.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Carried {
     /// The number of the VM on its host, the first being 0.
@@ -47,20 +48,20 @@ pub struct Carried {
     pub of: usize,
     /// The name of the VM.
     pub name: String,
-    /// What was done, as messages say it.
+    /// The action, as a sentence.
     pub deed: String,
-    /// What the plan is like then: whether it is still safe.
+    /// The status after the move.
     pub effect: String,
     /// The plan.
     pub plan: Plan,
 }
 
-/// Which VMs does the bar of a host show?
+/// Lists the VMs in a host's bar.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub struct Beside {
     /// The host, the first of the plan being 1.
     pub host: u32,
-    /// Whether the VMs live as planned, not as they do now.
+    /// Whether to use the proposed placement instead of the current one.
     pub is_planned: bool,
 }
 
@@ -127,7 +128,10 @@ impl Ask for Carry {
         let (unit, _) = *units.get(number)?;
         let mut changed = moved(plan, answers, placement, unit, to);
         let is_pinned = self.pins && pin(&mut changed, answers, unit, to);
-        let (name, target) = (cluster.unit_name(unit), cluster.host_name(to));
+        let (name, target) = (
+            cluster.unit_name(unit),
+            without_domain(plan, &cluster.host_name(to)),
+        );
         let deed = match (self.pins, is_pinned) {
             (true, true) => format!("Pinned {name} to {target}."),
             (true, false) => format!("Unpinned {name}."),
@@ -138,7 +142,7 @@ impl Ask for Carry {
             of: units.len(),
             name,
             deed,
-            effect: effect(&verdict(answers, &known.levels), &changed),
+            effect: without_domain(plan, &effect(&verdict(answers, &known.levels), &changed)),
             plan: changed,
         })
     }
@@ -237,7 +241,7 @@ fn set_apart(plan: &mut Plan, group: usize, member: u32) -> usize {
     group + usize::from(member > 0)
 }
 
-/// Whether what is asked for still holds.
+/// Describes the status after a change.
 fn effect(before: &VerdictText, changed: &Plan) -> String {
     let known = Known::at_once(changed);
     let Some(answers) = &known.assessment.answers else {

@@ -4,10 +4,11 @@ use headroom::report::pairs::Matrix;
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};
+use crate::report::round_up;
 
-/// What the loss of each host does, and of each two at once. Nothing if the plan has errors.
+/// The result for each host and each pair of hosts. `None`: the plan has errors.
 ///
-/// Several workers share the rows: each answers one of these parts.
+/// Several workers share the rows, and each calculates one part.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub struct Pairs {
     /// The number of the part, from 0.
@@ -22,14 +23,18 @@ impl Ask for Pairs {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let (_, known) = desk.settled();
         let answers = known.assessment.answers.as_ref()?;
-        // A later row is longer: neighbours are in different parts.
+        // Later rows are longer, so adjacent rows go to different parts.
         let is_here = |row: usize| row % self.of.max(1) == self.part;
-        Some(Matrix::of(answers, &is_here))
+        let mut matrix = Matrix::of(answers, &is_here);
+        for loss in matrix.rows.iter_mut().flatten() {
+            loss.sentence = round_up(&loss.sentence, loss.missing);
+        }
+        Some(matrix)
     }
 }
 
 impl Pairs {
-    /// Hosts that are worth a worker of their own.
+    /// The number of hosts for each worker.
     const HOSTS: u64 = 16;
     const MAX_PARTS: u64 = 16;
 

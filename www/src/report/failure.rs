@@ -1,7 +1,7 @@
 //! Evaluates one failure twice: what would fit, and what the platform's scheduler would do.
 
 use headroom::assess::Answers;
-use headroom::assess::checks::words::failed_clause;
+use headroom::assess::checks::words::{failed_clause, memory_up};
 use headroom::base::Status;
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, vms};
@@ -9,6 +9,7 @@ use headroom::cluster::{Cluster, Dimension, FailureUnit, HostIndex, Placement, V
 use headroom::model::{CheckKind, Plan};
 use headroom::report::levels::before_any_failure;
 use headroom::report::predicted::predicted;
+use headroom::report::words::memory;
 use headroom::scheduler::{Prediction, RestartState};
 use headroom::settings::Effort;
 use headroom::survival::{
@@ -174,6 +175,7 @@ impl<'a> Simulation<'a> {
             Some(Cause::Data) => "Storage",
             _ => "Quorum",
         };
+        let does = if down == 1 { "does" } else { "do" };
         let down = if down == 0 {
             "Some VMs".to_owned()
         } else {
@@ -181,7 +183,7 @@ impl<'a> Simulation<'a> {
         };
         match (health.footing(), verdict) {
             (Health::Lost, _) => Finding::new(Status::Broken, format!("{resource} may be lost")),
-            (_, Verdict::Fails) => Finding::new(Status::Broken, format!("{down} cannot restart")),
+            (_, Verdict::Fails) => Finding::new(Status::Broken, format!("{down} {does} not fit")),
             _ if self.existing_problem().is_some() => {
                 Finding::new(Status::Broken, "Over capacity already")
             }
@@ -302,6 +304,11 @@ impl<'a> Simulation<'a> {
         });
         lost.map(|(index, _)| index).collect()
     }
+}
+
+/// A sentence in which this missing amount of memory is rounded up to whole GiB.
+pub fn round_up(sentence: &str, kib: i64) -> String {
+    sentence.replace(&memory(kib), &memory_up(kib))
 }
 
 /// Whether two lists contain the same hosts, in any order.

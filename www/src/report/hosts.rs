@@ -5,20 +5,23 @@ use headroom::base::words::vms;
 use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
-use headroom::report::failure::failure;
-use headroom::report::hosts::{load, vcpus_per_core};
+use headroom::report::failure::{failure, left_over_memory};
+use headroom::report::hosts::load;
 use headroom::report::predicted;
 use headroom::report::words::exact_memory;
+use headroom::scheduler::{Evidence, PredictionKind};
 use headroom::survival::{FailureOutcome, VmOutcome};
 use headroom::units::{Memory, Percent, count};
 use serde::{Deserialize, Serialize};
 
-use super::failure::{Finding, Simulation};
-use super::load::{BarState, LoadChart, Loads, whole_gib};
+use super::failure::{Finding, Simulation, round_up};
+use super::load::{BarState, LoadChart, Loads, gib};
 use super::short_names;
 use crate::kit::Shared;
 use crate::kit::names::without_domain;
 
+const ANY_ORDER: &str =
+    "The VMs restart in any order. The chart shows one possible choice of hosts.";
 const BY_RESERVATION: &str =
     "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
 
@@ -27,7 +30,7 @@ const BY_RESERVATION: &str =
 pub struct Hosts {
     /// The fullest host.
     pub caption: String,
-    /// Why usable and installed memory differ, and the vCPUs per core.
+    /// Why usable and installed memory differ.
     pub footnote: String,
     pub chart: Shared<LoadChart>,
     /// The exact values.
@@ -80,10 +83,9 @@ impl Hosts {
     }
 
     fn with_chart(plan: &Plan, cluster: &Cluster, loads: &Loads, chart: LoadChart) -> Hosts {
-        let vcpus = vcpus_per_core(plan, cluster).unwrap_or_default();
         Hosts {
             caption: fullest_host(plan, cluster, loads),
-            footnote: format!("{} {vcpus}", host_reserve(plan, cluster)),
+            footnote: host_reserve(plan, cluster),
             chart: Shared::new(chart),
             table: Shared::new(short_names::table(plan, table(plan, cluster, loads))),
         }
@@ -125,12 +127,11 @@ pub(super) fn host_reserve(plan: &Plan, cluster: &Cluster) -> String {
     match size {
         _ if is_overcommitted => "Usable memory includes the permitted overcommit.".to_owned(),
         Some((installed, usable)) => {
-            let rounded = Memory::from_kib(usable.max(0) as u64).gib().floor() as u64;
-            let reserve = installed - Memory::from_gib(rounded).kib() as i64;
+            let reserve = gib(installed).saturating_sub(gib(usable));
             format!(
                 "Each host reserves {} of its {} GiB.",
-                whole_gib(reserve),
-                whole_gib(installed)
+                count(reserve),
+                count(gib(installed))
             )
         }
         None => "Usable memory excludes each host's reserve.".to_owned(),
@@ -224,11 +225,12 @@ impl Simulated {
 fn fit(simulation: &Simulation, outcome: &FailureOutcome) -> Restarts {
     let cluster = simulation.cluster();
     let text = failure(cluster, simulation.placement, outcome);
+    let sentence = round_up(&text.sentence, left_over_memory(cluster, outcome));
     let manual = simulation
         .is_ha_off()
         .then(|| "This needs HA, or a manual start.".to_owned());
     let sentences = [
-        Some(text.sentence),
+        Some(sentence),
         text.why,
         text.room_made,
         text.not_restarted,
@@ -271,6 +273,16 @@ fn scheduler<'a>(simulation: &Simulation<'a>, outcome: &FailureOutcome) -> (Rest
         || "The scheduler has no VM to restart.".to_owned(),
         |text| text.sentence,
     );
+    let is_guaranteed = answers.restart.evidence == Evidence::Guarantee
+        && !simulation.levels.is_empty()
+        && !simulation.is_beyond_target(&outcome.failed);
+    if is_guaranteed
+        && table.is_some()
+        && prediction.kind == PredictionKind::Example
+        && prediction.succeeds()
+    {
+        detail = ANY_ORDER.to_owned();
+    }
     if answers.simulator.admits_by_reservation {
         detail = format!("{detail} {BY_RESERVATION}");
     }

@@ -276,7 +276,7 @@ impl<'a> Loads<'a> {
         };
         LoadChart {
             ticks: ticks.collect(),
-            limit: limit.map(|kib| (share(kib, scale), format!("{} usable", whole_gib(kib)))),
+            limit: limit.map(|kib| (share(kib, scale), format!("{} usable", count(gib(kib))))),
             value_header: header.to_owned(),
             bars: cluster
                 .host_indices()
@@ -341,6 +341,7 @@ impl<'a> Loads<'a> {
             load.running[Dimension::Memory],
             load.restarted[Dimension::Memory],
         );
+        let used = load.used(Dimension::Memory);
         let name = self.cluster.host_name(host);
         let name = name.strip_suffix(domain).unwrap_or(&name);
         let shortage = self.shortage().filter(|shortage| shortage.host == host);
@@ -356,17 +357,18 @@ impl<'a> Loads<'a> {
         };
         let value = match state {
             BarState::Serving => {
-                let free = self.usable(host) - load.used(Dimension::Memory);
+                // Differences of rounded amounts keep the sum of a bar's labels equal to its limit.
+                let free = gib(self.usable(host)).saturating_sub(gib(used));
                 lack.clone()
-                    .unwrap_or_else(|| format!("{} GiB", whole_gib(free)))
+                    .unwrap_or_else(|| format!("{} GiB", count(free)))
             }
             BarState::Failed => "Failed".to_owned(),
             BarState::Stopped => "VMs stop".to_owned(),
             BarState::Maintenance => "Not in service".to_owned(),
         };
         let label = match state {
-            BarState::Failed => format!("Ran {} · {}", vms(load.vms), memory_up(running)),
-            _ => memory_up(running),
+            BarState::Failed => format!("Ran {} · {}", vms(load.vms), rounded(running)),
+            _ => rounded(running),
         };
         LoadBar {
             host: host.0 + 1,
@@ -380,7 +382,10 @@ impl<'a> Loads<'a> {
             dividers: Vec::new(),
             restarted: (load.restarted_vms > 0).then(|| Segment {
                 width: share(restarted, scale),
-                label: format!("+{}", whole_gib(restarted.saturating_add(GIB - 1))),
+                label: match gib(used) - gib(running) {
+                    0 => String::new(),
+                    added => format!("+{}", count(added)),
+                },
             }),
             misfit: self.misfit_on(host).map(|vms| self.segment_of(vms, scale)),
             value,
@@ -443,9 +448,18 @@ fn share(kib: i64, scale: i64) -> f32 {
     (kib as f64 / scale.max(1) as f64) as f32
 }
 
-/// A number of GiB, rounded down.
-pub fn whole_gib(kib: i64) -> String {
-    count((kib.max(0) / GIB) as u64)
+/// The nearest whole number of GiB.
+pub fn gib(kib: i64) -> u64 {
+    (kib.max(0).saturating_add(GIB / 2) / GIB) as u64
+}
+
+/// A load in whole GiB, or in MiB if it is less than that.
+fn rounded(kib: i64) -> String {
+    if kib < GIB {
+        memory_up(kib)
+    } else {
+        format!("{} GiB", count(gib(kib)))
+    }
 }
 
 /// An amount that is rounded up, without the name of the resource if it is memory.

@@ -46,14 +46,14 @@ use headroom::report::{
     restart_proof, verdict,
 };
 use headroom::settings::choices::Choice;
-use headroom::survival::{FailingSet, Level};
+use headroom::survival::{FailingSet, Level, Verdict};
 use headroom::units::count;
 use serde::{Deserialize, Serialize};
 
 use crate::ask::desk::Known;
 use crate::kit::Shared;
 
-pub use failure::{Finding, Simulation};
+pub use failure::{Finding, Simulation, round_up};
 pub use headroom::report::input::InputPlace;
 pub use hosts::{Fallout, Hosts, Restarts, Simulated};
 pub use load::{BarState, LoadBar, LoadChart, Segment};
@@ -116,6 +116,8 @@ pub struct Answered {
     pub worst: Vec<Vec<u32>>,
     /// How many failures are to be tolerated, and of how many at most there is something to say.
     pub wanted: (u32, u32),
+    /// The most failures that capacity, quorum and storage are proved to survive, and whether more may be.
+    pub tolerated: (u32, bool),
     /// What fails: `host` or `fault domain`.
     pub noun: String,
     /// Which losses are survived.
@@ -197,6 +199,7 @@ impl Answered {
             }),
             worst: levels.iter().map(numbers_of_worst).collect(),
             wanted: (cluster.failures, cluster.failure_units.len() as u32),
+            tolerated: tolerated(answers, levels),
             noun: loss.noun(1).to_owned(),
             levels: Shared::new(chart_of_levels(answers, levels)),
             survived: Shared::new(survived(answers, levels)),
@@ -213,6 +216,14 @@ impl Answered {
             times: Shared::new(times::in_short(plan, &answers.migration)),
         }
     }
+}
+
+fn tolerated(answers: &Answers, levels: &[Level]) -> (u32, bool) {
+    let most = answers.tolerated_in(levels).unwrap_or(0);
+    let mut verdicts = levels.iter().map(|level| answers.verdict(level));
+    let next = verdicts.find(|verdict| *verdict != Verdict::Survives);
+    let is_last = most as usize >= answers.cluster.failure_units.len();
+    (most, next != Some(Verdict::Fails) && !is_last)
 }
 
 fn offer(answers: &Answers) -> PlacementOffer {

@@ -64,7 +64,7 @@ impl Outage {
         {
             let name = without_domain(plan, &worst.failed_name(cluster));
             let restarted = vms(worst.restarted().len() as u64);
-            let all = format!("The worst failure is that of {name}, which restarts {restarted}.");
+            let all = format!("In the worst case, {name} fails and {restarted} must restart.");
             let half = "Half of those VMs are back by then.".to_owned();
             estimates.push(Estimate::new("Last VM to restart", &last, "down", all));
             estimates.push(Estimate::new("Typical VM", &median, "down", half));
@@ -83,7 +83,12 @@ impl Outage {
             ),
         )];
         let yearly = analysis.year().and_then(yearly);
-        if let Some(year) = describe(analysis, "year") {
+        if let Some(mut year) = describe(analysis, "year") {
+            if let (Some(Block::Picture(drawing)), Some(results)) =
+                (year.blocks.first_mut(), analysis.year())
+            {
+                name_methods(drawing, results);
+            }
             let year = summarize(
                 year,
                 yearly.is_some(),
@@ -116,6 +121,25 @@ fn round_times(drawing: &mut Drawing, worst: &Timeline, guests: &GuestFailover) 
     );
 }
 
+/// Gives the lanes of the yearly chart their full names.
+fn name_methods(drawing: &mut Drawing, year: &Year) {
+    let names = [
+        (Method::Quick, "Quick migration"),
+        (Method::Live, "Live migration"),
+        (Method::Guests, "Guest cluster"),
+    ];
+    let has_result = |method: Method| {
+        year.methods
+            .iter()
+            .any(|(other, result)| *other == method && result.is_ok())
+    };
+    let names = names.into_iter().filter(|(method, _)| has_result(*method));
+    let lanes = drawing.rows.iter_mut().filter(|row| !row.name.is_empty());
+    for (row, (_, name)) in lanes.zip(names) {
+        row.name = name.to_owned();
+    }
+}
+
 /// Live migration if it is possible, or else quick migration.
 fn yearly(year: &Year) -> Option<Estimate> {
     let methods = [(Method::Live, "live"), (Method::Quick, "quick")];
@@ -123,7 +147,7 @@ fn yearly(year: &Year) -> Option<Estimate> {
         let (_, result) = year.methods.iter().find(|(other, _)| *other == method)?;
         let result = result.as_ref().ok()?;
         let explanation = format!(
-            "With {name} migration. Host patches and failures cause {} of it.",
+            "Includes guest patches and crashes. With {name} migration, the hosts cause {}.",
             rounded_time(result.cluster.likely)
         );
         Some(Estimate::new(

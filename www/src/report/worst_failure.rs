@@ -195,7 +195,7 @@ impl WorstFailure {
         let cause = match (outcome.verdict, text.why) {
             (Verdict::Undecided, _) => Some(Remark::new("The search is undecided.", text.sentence)),
             (Verdict::Fails, Some(why)) if !lacks_memory => {
-                Some(Remark::new("The limit is not memory.", why))
+                Some(Remark::new("Free memory is not the only limit.", why))
             }
             (Verdict::Fails, _) => None,
             (Verdict::Survives, _) => other_cause(simulation, &outcome, is_worst && is_certain),
@@ -265,10 +265,7 @@ fn other_cause(
             }
             _ => false,
         })?;
-    Some(Remark::new(
-        "Enough memory is not sufficient here.",
-        check.reason(),
-    ))
+    Some(Remark::new("Memory is not the problem.", check.reason()))
 }
 
 /// "19 of its 20 VMs restart."

@@ -17,13 +17,13 @@ use crate::kit::chart::part_of;
 use crate::state::open::Refusal;
 use crate::state::{Action, Edit, Notice, Offer};
 
-/// The distance in pixels below which a mouse that moves clicks.
-const CLICK: i32 = 6;
+/// The distance in pixels at which a click becomes a drag.
+const DRAG_THRESHOLD: i32 = 6;
 
-/// What VMs are moved in.
+/// The plan and the hosts that VMs are moved between.
 #[derive(Clone)]
 pub struct Places {
-    /// The plan; `None`: nothing can be moved now.
+    /// `None`: no VM can be moved now.
     pub plan: Option<Rc<Plan>>,
     /// Whether the planned placement is shown.
     pub is_planned: bool,
@@ -31,7 +31,7 @@ pub struct Places {
     pub is_open: Vec<bool>,
 }
 
-/// VMs on their way.
+/// The state of a move.
 #[derive(Clone)]
 pub struct Carrying {
     places: Rc<Places>,
@@ -39,13 +39,13 @@ pub struct Carrying {
     question: UseStateHandle<Option<Carry>>,
     found: UseStateHandle<Found>,
     pressed: Rc<Cell<Option<Pressed>>>,
-    /// Whether the last key was G: the letter after it leads to a view.
+    /// Whether the last key was G, which starts the shortcut of a view.
     has_g: Rc<Cell<bool>>,
-    /// Whether the mouse has dragged something since it was pressed: that is no click.
+    /// Whether the mouse was dragged since it was pressed, which suppresses the click.
     pub has_dragged: Rc<Cell<bool>>,
 }
 
-/// What a worker has found; nothing: it has not answered yet.
+/// The worker's preview. `None`: it has not replied yet.
 type Found = Option<Option<Rc<Carried>>>;
 
 /// Where the mouse was pressed.
@@ -57,7 +57,7 @@ struct Pressed {
     at: (i32, i32),
 }
 
-/// Nothing is on its way yet.
+/// Tracks a move, and requests its preview.
 #[hook]
 pub fn use_carrying(places: Places, dispatch: &Callback<Action>) -> Carrying {
     let question = use_state(|| None::<Carry>);
@@ -88,8 +88,8 @@ pub fn use_carrying(places: Places, dispatch: &Callback<Action>) -> Carrying {
 }
 
 impl Carrying {
-    /// What is said while a VM is on its way; `None`: none is.
-    pub fn told(&self, name_of: impl Fn(u32) -> String) -> Option<String> {
+    /// The instructions and the preview, while a VM is being moved.
+    pub fn prompt(&self, name_of: impl Fn(u32) -> String) -> Option<String> {
         let question = (*self.question)?;
         let found = match &*self.found {
             None => return Some(format!("Loading the VMs of {}…", name_of(question.from))),
@@ -111,7 +111,7 @@ impl Carrying {
         })
     }
 
-    /// Whether a VM comes from this host, or would go there: the first being 1.
+    /// The class of the source or the destination host, by its number from 1.
     pub fn class_of(&self, host: u32) -> Option<&'static str> {
         let question = (*self.question)?;
         match host {
@@ -121,7 +121,7 @@ impl Carrying {
         }
     }
 
-    /// A key in the map: the arrow keys go from host to host while nothing is moved.
+    /// Handles a key. Without a move, the arrow keys select a host.
     pub fn on_key(&self, event: &KeyboardEvent) {
         let key = event.key();
         let follows_g = self.has_g.replace(matches!(key.as_str(), "g" | "G"));
@@ -189,8 +189,8 @@ impl Carrying {
                     return;
                 };
                 let (from, begin) = (pressed.carry, pressed.at);
-                let way = (at.0 - begin.0).abs().max((at.1 - begin.1).abs());
-                if way >= CLICK || self.has_dragged.get() {
+                let distance = (at.0 - begin.0).abs().max((at.1 - begin.1).abs());
+                if distance >= DRAG_THRESHOLD || self.has_dragged.get() {
                     self.has_dragged.set(true);
                     let to = host_of(event.target()).unwrap_or(from.from);
                     let question = Some(Carry { to, ..from });
@@ -234,7 +234,7 @@ impl Carrying {
         found.unwrap_or(host)
     }
 
-    /// Moves the VM: one step of undo.
+    /// Applies the move as one undo step.
     fn put(&self, question: Carry) {
         if question.from == question.to && !question.pins {
             return;
@@ -254,14 +254,14 @@ impl Carrying {
     }
 }
 
-/// The host that an element is about, the first being 1.
+/// The number of the host that contains an element, from 1.
 pub fn host_of(target: Option<web_sys::EventTarget>) -> Option<u32> {
     let element: Element = target?.dyn_into().ok()?;
     let host = element.closest("[data-host]").ok()??;
     host.get_attribute("data-host")?.parse().ok()
 }
 
-/// How far to the right of a bar the mouse is: a part of the width.
+/// The position of the pointer, as a share of its bar's width.
 pub fn part_of_bar(event: &MouseEvent) -> Option<f64> {
     let element: Element = event.target()?.dyn_into().ok()?;
     let bar = element.closest("[data-host]").ok()??;

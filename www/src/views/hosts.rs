@@ -187,7 +187,7 @@ fn HostButtons(props: &ButtonsProps) -> Html {
     let carrying = use_carrying(places, &props.dispatch);
     let bar_of = |host: u32| bars.get(host.checked_sub(1)? as usize);
     let moving =
-        carrying.told(|host| bar_of(host).map_or_else(String::new, |bar| bar.name.clone()));
+        carrying.prompt(|host| bar_of(host).map_or_else(String::new, |bar| bar.name.clone()));
     let hint = match props.plan {
         Some(_) => "Drag a VM to another host to move it, or press M on a host.",
         None => "Click a failed host to restore it.",

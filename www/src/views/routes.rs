@@ -147,7 +147,7 @@ pub static ROUTES: [Route; 31] =
             .titled("All combinations")
             .heading(
                 "How many hosts can fail?",
-                "Every combination of failed hosts is checked or bounded.",
+                "Results for each number of failures and for each pair of hosts.",
             )
             .letter('f')
             .reported(),

@@ -21,11 +21,11 @@ pub struct UnderPointer {
     label: UseStateHandle<Option<String>>,
 }
 
-/// The mouse points at no VM yet.
+/// Tracks the VM under the pointer.
 #[hook]
 pub fn use_under_pointer(places: Places) -> UnderPointer {
     let plan = places.plan.as_ref().map(Rc::as_ptr);
-    // Another plan or another placement has other VMs there.
+    // The cache is valid for one plan and one placement.
     let known = use_memo((plan, places.is_planned), |_| RefCell::default());
     UnderPointer {
         places,
@@ -35,7 +35,7 @@ pub fn use_under_pointer(places: Places) -> UnderPointer {
 }
 
 impl UnderPointer {
-    /// The name of the VM, with the memory that it takes; nothing while a failure is shown.
+    /// The name and memory of the VM. `None` during a simulated failure.
     pub fn label(&self) -> Option<&str> {
         self.places.plan.as_ref()?;
         self.label.as_deref()

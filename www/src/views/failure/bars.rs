@@ -91,12 +91,15 @@ fn rect(class: &'static str, from: f32, width: f32) -> Html {
     html! { <rect {class} x={percent(from)} width={percent(width.max(0.004))} height="100%" rx="5" /> }
 }
 
-/// A label at the start of a span, while the span is wide enough for it.
+/// A label at the start of a span. A narrow span drops the part after the dot, or the whole label.
 fn label(class: &'static str, from: f32, width: f32, text: &str) -> Html {
-    let Some(visibility) = width_class(text, f64::from(width)) else {
+    let (start, end) = text.split_at(text.rfind(" · ").unwrap_or(text.len()));
+    let Some(visibility) = width_class(start, f64::from(width)) else {
         return Html::default();
     };
-    html! { <text class={classes!(class, visibility)} x={percent(from)} dx="6" y="50%">{ text.to_owned() }</text> }
+    let end = width_class(text, f64::from(width))
+        .map(|class| html! { <tspan {class}>{ end.to_owned() }</tspan> });
+    html! { <text class={classes!(class, visibility)} x={percent(from)} dx="6" y="50%">{ start.to_owned() }{ for end }</text> }
 }
 
 fn marks(bar: &LoadBar) -> Html {
@@ -226,11 +229,13 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
             chart.limit.is_none().then(|| "Usable memory".to_owned()),
         ),
     ];
+    // One kind of mark needs no key.
+    let is_needed = entries.iter().filter(|(_, text)| text.is_some()).count() > 1;
     let entry =
         |(class, text): (&'static str, Option<String>)| Some(html! { <li {class}>{ text? }</li> });
     html! {
         <div class="load-legend">
-            <ul aria-label="Legend">{ for entries.into_iter().filter_map(entry) }</ul>
+            if is_needed { <ul aria-label="Legend">{ for entries.into_iter().filter_map(entry) }</ul> }
             if !footnote.is_empty() { <p>{ footnote.to_owned() }</p> }
         </div>
     }

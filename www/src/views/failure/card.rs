@@ -24,7 +24,9 @@ const MAX_SEGMENTS: usize = 12;
 /// The number of combinations to choose from if several hosts fail.
 const MAX_COMBINATIONS: usize = 4;
 /// If all names together are longer than this, the picker drops their common prefix.
-const MAX_PICKER_CHARS: usize = 24;
+const MAX_PICKER_CHARS: usize = 36;
+/// The same on a phone.
+const MAX_PHONE_CHARS: usize = 18;
 
 /// The card for the open plan.
 pub fn worst_failure(page: Page<'_>, answers: &Answered) -> Html {
@@ -135,20 +137,29 @@ fn picker(picture: &WorstFailure, dispatch: &Callback<Action>) -> Html {
         .iter()
         .flat_map(|scenario| &scenario.names)
         .collect();
-    let is_long = names.iter().map(|name| name.len()).sum::<usize>() > MAX_PICKER_CHARS;
-    let prefix = if is_long { common_prefix(&names) } else { 0 };
+    let chars: usize = names.iter().map(|name| name.len()).sum();
+    let prefix = if chars > MAX_PHONE_CHARS {
+        common_prefix(&names)
+    } else {
+        0
+    };
+    let name = |(at, name): (usize, &String)| {
+        let (start, rest) = name.split_at_checked(prefix).unwrap_or(("", name));
+        html! {
+            <>
+                if at > 0 { { " + " } }
+                if chars <= MAX_PICKER_CHARS { <span class="desktop-only">{ start.to_owned() }</span> }
+                { rest.to_owned() }
+            </>
+        }
+    };
     let segment = |scenario: &&Scenario| {
-        let short: Vec<&str> = scenario
-            .names
-            .iter()
-            .filter_map(|name| name.get(prefix..))
-            .collect();
         let description = describe(scenario);
         Segment {
             label: html! {
                 <>
                     { icon(scenario.finding().tone) }
-                    <span aria-hidden="true" title={description.clone()}>{ short.join(" + ") }</span>
+                    <span aria-hidden="true" title={description.clone()}>{ for scenario.names.iter().enumerate().map(name) }</span>
                     <span class="hidden">{ description }</span>
                 </>
             },

@@ -29,15 +29,28 @@ pub fn combinations(page: Page<'_>) -> Html {
         .first()
         .is_some_and(|row| row.marks.iter().any(|mark| mark.tone == Tone::Good));
     let first = usize::from(target > 0 && is_sound).min(beyond);
+    let (most, may_be_more) = answers.tolerated;
+    let tolerated = counted(most.into(), &answers.noun, &format!("{}s", answers.noun));
+    let mut keys = answers.levels.legend.clone();
+    let marks = || {
+        answers
+            .levels
+            .rows
+            .iter()
+            .skip(first)
+            .flat_map(|row| &row.marks)
+    };
+    keys.retain(|(tone, _)| marks().any(|mark| mark.tone == *tone));
     let lead = "These results cover only capacity, quorum and storage.";
     html! {
         <>
             { caveat(page, answers, &[CheckKind::Ha, CheckKind::Restart], lead) }
             <div class="failure-combinations">
-                <Card id="survived" class="levels" title="Failures survived" subtitle="The share of combinations after which all VMs can restart.">
-                    { levels(page, answers, "Within the target", first..beyond) }
-                    <div class="levels-beyond">{ levels(page, answers, "Beyond the target", beyond..rows) }</div>
-                    { legend(&answers.levels.legend) }
+                <Card id="survived" class="levels" title="Failures survived" subtitle="For capacity, quorum and storage.">
+                    <p key={tolerated.clone()} class="hero">{ tolerated }{ " " }<span>{ if may_be_more { "or more can fail" } else { "can fail" } }</span></p>
+                    { levels(page, answers, "Combinations within the target", first..beyond) }
+                    <div class="levels-beyond">{ levels(page, answers, "Combinations beyond the target", beyond..rows) }</div>
+                    { legend(&keys) }
                 </Card>
                 <PairMatrix dispatch={page.dispatch.clone()} failed={page.model.look.failed.clone()}
                     are_pairs_beyond_target={target < 2 && answers.noun == "host"} note={simulated_note(page)} />
