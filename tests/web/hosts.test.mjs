@@ -18,7 +18,7 @@ function clusterAtRisk() {
     format: 'headroom-plan',
     version: 3,
     name: 'At risk',
-    platform: 'proxmox',
+    platform: 'proxmox-ve',
     hosts: loads.map((_, at) => ({ name: name(at), memoryMib: 104 * 1024, reserveMib: 4 * 1024, cores: 16 })),
     vms: loads.flatMap((vms, at) =>
       Object.entries(vms).map(([vm, gib]) => ({ name: vm, memoryMib: gib * 1024, vcpus: 2, currentHosts: [name(at)] })),

@@ -24,7 +24,7 @@ const CHAR_WIDTH: f64 = 7.0;
 const GRID_OVERHANG: f64 = 9.0;
 
 /// The common prefix and suffix of long row names.
-pub fn alike<'a>(rows: impl Iterator<Item = &'a Row>) -> Alike<'a> {
+fn alike<'a>(rows: impl Iterator<Item = &'a Row>) -> Alike<'a> {
     Alike::of(rows.map(|row| row.name.as_str()), SHORT_NAME)
 }
 
@@ -192,7 +192,7 @@ pub fn legend(meanings: &[(Tone, String)]) -> Html {
 }
 
 /// The children of a `.lane`: its name, marks, value and note. `read` is the selected mark.
-pub fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
+fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
     let read = read.and_then(|read| row.marks.get(read));
     let is_axis = is_axis(row);
     let drawn = |(at, one): (usize, &Mark)| {

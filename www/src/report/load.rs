@@ -282,7 +282,7 @@ impl<'a> Loads<'a> {
                 .host_indices()
                 .map(|host| self.bar(host, domain, scale))
                 .collect(),
-            unplaced: (!others.is_empty()).then(|| self.segment_of(&others, scale)),
+            unplaced: (!others.is_empty()).then(|| self.segment_of(&others, scale, rounded)),
             omitted: 0,
         }
     }
@@ -309,7 +309,7 @@ impl<'a> Loads<'a> {
         down.iter().map(demand).fold(0, i64::saturating_add)
     }
 
-    fn segment_of(&self, down: &[VmIndex], scale: i64) -> Segment {
+    fn segment_of(&self, down: &[VmIndex], scale: i64, show: fn(i64) -> String) -> Segment {
         let memory = self.memory_of(down);
         let name = match down {
             [_] => vm_names(self.cluster, down),
@@ -317,7 +317,7 @@ impl<'a> Loads<'a> {
         };
         Segment {
             width: share(memory, scale).min(1.0),
-            label: format!("{name} · {}", memory_up(memory)),
+            label: format!("{name} · {}", show(memory)),
         }
     }
 
@@ -387,7 +387,9 @@ impl<'a> Loads<'a> {
                     added => format!("+{}", count(added)),
                 },
             }),
-            misfit: self.misfit_on(host).map(|vms| self.segment_of(vms, scale)),
+            misfit: self
+                .misfit_on(host)
+                .map(|vms| self.segment_of(vms, scale, memory_up)),
             value,
             is_short: lack.is_some(),
             description: self.describe(host, name),

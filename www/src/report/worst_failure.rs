@@ -144,7 +144,7 @@ impl WorstFailure {
         if simulation.is_ha_off() {
             let lost = simulation.lost_vms(failed).len() as u64;
             self.outcome = format!(
-                "{} {} down, because HA restarts no VM.",
+                "{} {} down, because HA is not in effect.",
                 vms(lost),
                 verb(lost, "stay")
             );

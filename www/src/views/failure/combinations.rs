@@ -31,6 +31,13 @@ pub fn combinations(page: Page<'_>) -> Html {
     let first = usize::from(target > 0 && is_sound).min(beyond);
     let (most, may_be_more) = answers.tolerated;
     let tolerated = counted(most.into(), &answers.noun, &format!("{}s", answers.noun));
+    let is_conditional = most > 0 && !answers.verdict.summary.status.recovers() && most >= target;
+    let unit = match (may_be_more, is_conditional) {
+        (true, true) => "or more, if the other checks pass",
+        (true, false) => "or more can fail",
+        (false, true) => "if the other checks pass",
+        (false, false) => "can fail",
+    };
     let mut keys = answers.levels.legend.clone();
     let marks = || {
         answers
@@ -47,7 +54,7 @@ pub fn combinations(page: Page<'_>) -> Html {
             { caveat(page, answers, &[CheckKind::Ha, CheckKind::Restart], lead) }
             <div class="failure-combinations">
                 <Card id="survived" class="levels" title="Failures survived" subtitle="For capacity, quorum and storage.">
-                    <p key={tolerated.clone()} class="hero">{ tolerated }{ " " }<span>{ if may_be_more { "or more can fail" } else { "can fail" } }</span></p>
+                    <p key={tolerated.clone()} class="hero">{ tolerated }{ " " }<span>{ unit }</span></p>
                     { levels(page, answers, "Combinations within the target", first..beyond) }
                     <div class="levels-beyond">{ levels(page, answers, "Combinations beyond the target", beyond..rows) }</div>
                     { legend(&keys) }
