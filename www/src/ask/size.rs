@@ -1,7 +1,7 @@
 //! The sizing of a new cluster on one platform.
 
 use headroom::assess::checks::words::memory_up;
-use headroom::base::words::{counted, vms};
+use headroom::base::words::{counted, list, vms};
 use headroom::cluster::sizing::host_room;
 use headroom::model::{Plan, PlatformId, SharedStorage, StorageKind, VmGroup};
 use headroom::report::sizing::explanation;
@@ -46,7 +46,7 @@ pub struct HostCount {
     pub hosts: u64,
     /// The number of clusters that they form.
     pub clusters: u64,
-    /// The resource that sets the count, as the object of a sentence.
+    /// The resources that set the count, as the object of a sentence.
     pub set_by: String,
     /// The hosts that each resource needs by itself.
     pub minimums: Vec<Minimum>,
@@ -67,6 +67,8 @@ pub struct Minimum {
     pub resource: String,
     /// The hosts, including those that may fail.
     pub hosts: u64,
+    /// Whether the resource sets the host count.
+    pub is_limit: bool,
 }
 
 /// The column headers of [`HostCount::details`].
@@ -138,9 +140,11 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> Option
         kind => kind.word().label.to_owned(),
     };
     let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
+    let is_limit = |resource, hosts| resource == design.limit.resource || hosts == design.hosts();
     let minimums = design.minimums.iter().map(|minimum| Minimum {
         resource: minimum.resource.label().to_owned(),
         hosts: minimum.hosts,
+        is_limit: is_limit(minimum.resource, minimum.hosts),
     });
     Some(HostCount {
         demand: format!(
@@ -151,10 +155,7 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> Option
         ),
         hosts: design.hosts(),
         clusters: design.clusters.len() as u64,
-        set_by: match design.limit.resource {
-            Resource::Cpu => Resource::Cpu.label().to_owned(),
-            resource => resource.label().to_ascii_lowercase(),
-        },
+        set_by: set_by(design),
         minimums: minimums.collect(),
         explanation: explanation(option).join(" "),
         utilization: design.utilization.hundredths().div_ceil(100),
@@ -167,6 +168,19 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> Option
         ],
         assumptions: sizing.assumptions.clone(),
     })
+}
+
+/// The resource that rules out one host fewer, followed by any that need as many hosts.
+fn set_by(design: &Design) -> String {
+    let first = design.limit.resource;
+    let minimums = design.minimums.iter();
+    let ties = minimums.filter(|one| one.resource != first && one.hosts == design.hosts());
+    let resources = [first].into_iter().chain(ties.map(|one| one.resource));
+    let name = |resource: Resource| match resource {
+        Resource::Cpu => resource.label().to_owned(),
+        _ => resource.label().to_ascii_lowercase(),
+    };
+    list(resources.map(name), 2)
 }
 
 #[cfg(test)]

@@ -91,11 +91,9 @@ fn platform(column: &Column<'_>, axis: Axis) -> Html {
 }
 
 fn bar(minimum: &Minimum, design: &HostCount, axis: Axis) -> Html {
-    let is_limit =
-        minimum.hosts == design.hosts || minimum.resource.eq_ignore_ascii_case(&design.set_by);
     let total = axis.position(design.hosts);
     html! {
-        <li class={classes!("sizing-bar", is_limit.then_some("is-limit"))}>
+        <li class={classes!("sizing-bar", minimum.is_limit.then_some("is-limit"))}>
             <span>{ &minimum.resource }</span>
             <svg aria-hidden="true">
                 <rect y="4" width={axis.position(minimum.hosts)} height="14" rx="4" />

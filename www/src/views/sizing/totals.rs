@@ -23,14 +23,16 @@ pub fn cards(columns: &[Column<'_>], request: Option<&Size>, action: Html) -> Ht
         (_, None) => "These inputs have no result.".to_owned(),
     };
     let hosts = || counts().map(|one| one.hosts);
+    let is_only = |least: &u64| hosts().filter(|one| one == least).count() == 1;
+    let is_comparable = pending == 0 && hosts().count() > 1;
     let fewest = hosts()
         .min()
-        .filter(|_| pending == 0 && hosts().min() < hosts().max());
+        .filter(|least| is_comparable && is_only(least));
     let failures = request.map_or(0, |request| request.failures);
     html! {
         <div class="sizing-totals">
             <div class="sizing-line">
-                <p class={classes!("state", request.is_none().then_some("error"))} role="status">{ line }</p>
+                <p class={classes!("state", request.is_none().then_some("error"))} role="status"><span key={line.clone()}>{ &line }</span></p>
                 { action }
             </div>
             <div class="sizing-cards">{ for columns.iter().map(|column| card(column, fewest, failures)) }</div>
@@ -64,7 +66,7 @@ fn card(column: &Column<'_>, fewest: Option<u64>, failures: u32) -> Html {
     html! {
         <section key={facts.key} {class}>
             <h2>{ facts.name }</h2>
-            <p class="hero">{ total }</p>
+            <div class="sizing-figure"><p class="hero" key={column.count().map_or(0, |one| one.hosts)}>{ total }</p></div>
             <div class="sizing-reason"><p>{ reason }</p>if is_fewest { <span class="pill info">{ "Fewest" }</span> }</div>
             <p class="sizing-used">{ utilization }</p>
         </section>

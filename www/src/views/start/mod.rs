@@ -28,8 +28,13 @@ pub fn check_my_cluster(page: Page<'_>) -> Html {
 /// What the overview shows below its heading for a plan without hosts and VMs.
 pub fn empty_plan(page: Page<'_>) -> Html {
     let action = html! {
-        <a class="button primary" href="#/new" onclick={page.on_link("new")}>{ "Add hosts and VMs" }</a>
+        <a class="button primary" href="#/new" onclick={page.on_link("new")}>{ "Check my cluster" }</a>
     };
-    let text = "Import an export of your inventory, or describe the cluster in one short form.";
-    empty_state(Icon::Servers, "Start with your inventory", text, action)
+    let text = "An export or a few numbers are enough to find out whether every VM restarts after a host fails.";
+    empty_state(
+        Icon::Servers,
+        "Can your cluster survive a host failure?",
+        text,
+        action,
+    )
 }

@@ -122,7 +122,7 @@ pub fn table(rows: &[Row], errors: &Errors, onchange: &Callback<Vec<Row>>) -> Ht
             { for (0..rows.len()).map(line) }
             { errors.message(ALL_ROWS) }
             if rows.len() < MAX_ROWS {
-                <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ " Add a VM size" }</button>
+                <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ "Add a VM size" }</button>
             }
         </div>
     }
