@@ -21,7 +21,8 @@ test("a preview compares vCenter's HA slots with those of the plan", async (t) =
     'cluster.json': JSON.stringify({ Name: 'Prod', HAEnabled: true, HAFailoverLevel: 1, HATotalSlots: 70, HAUsedSlots: 40, HASlotCpuMHz: 500, HASlotMemoryMb: 2048 }),
   };
   const chosen = Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) }));
-  await page.locator('input[type=file]').setInputFiles(chosen);
+  await page.locator('.menu input[type=file]').setInputFiles(chosen);
+  await page.getByRole('dialog').getByText(/^Details/).click();
   const row = page.getByRole('dialog').getByRole('row').filter({ hasText: '70 slots' });
   const [cluster, , own] = (await row.innerText()).split('\t');
   assert.equal(cluster.trim(), 'Prod');

@@ -3,7 +3,6 @@
 //! The inventory module turns the tables into plans ([`TakeEach`], [`Earlier`]). Each plan is then a
 //! separate request ([`Judge`], [`Advise`]), so that workers run in parallel.
 
-use headroom::advice::next::step::Cost;
 use headroom::base::problem::Problem;
 use headroom::format::import::{
     ClusterOpened, Each, Gathered, Options, each_of, gather, open_each, plans_in,
@@ -167,7 +166,8 @@ impl Ask for Judge {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NextStep {
     pub title: String,
-    pub is_purchase: bool,
+    /// Whether it takes only settings and moves.
+    pub is_free: bool,
 }
 
 /// Finds the next step for the plan of one cluster.
@@ -187,7 +187,7 @@ impl Ask for Advise {
         let best = fixes.options.first()?;
         Some(NextStep {
             title: best.change.title.clone(),
-            is_purchase: next.actions.first()?.cost() == Some(Cost::Purchase),
+            is_free: best.is_free,
         })
     }
 }
@@ -246,6 +246,7 @@ pub(crate) mod tests {
     use test_support::wording;
 
     use super::{Advise, Earlier, Export, Judge, JudgeAll, ResumeFleet, ToFleetFile};
+    use crate::ask::fixes::FindFixes;
     use crate::ask::inventory::{Look, Seen};
     use crate::ask::{Ask, WorkerCache, at_once};
 
@@ -308,7 +309,12 @@ pub(crate) mod tests {
     #[test]
     fn a_cluster_without_enough_memory_needs_a_purchase() {
         let plan = export().members[1].plan.clone().unwrap();
-        assert!(at_once(Advise, &plan).unwrap().is_purchase);
+        let step = at_once(Advise, &plan).unwrap();
+        assert!(!step.is_free);
+        assert_eq!(
+            step.title,
+            at_once(FindFixes, &plan).options[0].change.title
+        );
     }
 
     #[test]

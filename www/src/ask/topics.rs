@@ -72,7 +72,8 @@ impl Ask for Compare {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(TextSection)) -> TextSection {
         let plan = desk.plan();
         let both = [("The other plan", &*self.0), ("This plan", &plan)];
-        compare(both, Effort::thorough(&plan))
+        let text = compare(both, Effort::thorough(&plan));
+        crate::report::short_names::section(&plan, text)
     }
 }
 

@@ -8,9 +8,18 @@ use headroom::format::import::{
 };
 use headroom::model::{ImportNote, NoteResult, Plan};
 use headroom::report::blocks::{Block, TextSection};
+use headroom::settings::value::Kind;
+use headroom::units::Memory;
 use serde::{Deserialize, Serialize};
 
 use crate::ask::tables::{EACH_CLUSTER, Tables};
+
+/// The legend of the group with the platform.
+const PLATFORM: &str = "Platform";
+
+/// The names of the inputs for missing host sizes.
+const HOST_MEMORY: &str = "host-memory";
+const HOST_CORES: &str = "host-cores";
 
 /// What an import with the current options would produce.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -21,6 +30,8 @@ pub struct Preview {
     pub notes: Vec<String>,
     /// The findings that affect a check of the verdict.
     pub findings: Vec<ImportNote>,
+    /// The names of the inputs with an invalid value, each with its error.
+    pub errors: Vec<(String, String)>,
     pub can_import: bool,
     /// The number of clusters, if each is imported separately.
     pub separate_clusters: Option<usize>,
@@ -54,6 +65,7 @@ pub fn preview(
         headline: preview.outcome.headline,
         notes: Vec::new(),
         findings: Vec::new(),
+        errors: errors(&options),
         can_import: false,
         separate_clusters: None,
         groups: groups(preview.controls, preview.clusters),
@@ -80,13 +92,26 @@ pub fn preview(
     (shown, each)
 }
 
+fn errors(options: &Options) -> Vec<(String, String)> {
+    let sizes = [
+        (HOST_MEMORY, Kind::Memory, &options.host_memory),
+        (HOST_CORES, Kind::Whole, &options.host_cores),
+    ];
+    let entered = sizes.into_iter().filter(|(.., text)| !text.is_empty());
+    let errors = entered.filter_map(|(name, kind, text)| {
+        let error = kind.parse(text, Memory::from_gib(1)).err()?;
+        Some((name.to_owned(), error))
+    });
+    errors.collect()
+}
+
 fn opened(each: &Each) -> impl Iterator<Item = &Opened> {
     each.clusters.iter().flat_map(|cluster| &cluster.opened)
 }
 
 impl Preview {
     fn describe_plan(&mut self, opened: &Result<Opened, Problem>, options: &Options) {
-        let Ok(Opened { plan, problems, .. }) = opened else {
+        let Ok(opened @ Opened { plan, problems, .. }) = opened else {
             self.notes = self.take_first_note().into_iter().collect();
             return;
         };
@@ -98,9 +123,9 @@ impl Preview {
         let findings = plan.import_notes.iter();
         let findings = findings.filter(|note| note.result != NoteResult::Read);
         self.findings = findings.cloned().collect();
-        self.can_import = true;
+        self.can_import = self.errors.is_empty();
         self.warnings = problems.len();
-        self.ask_for_platform(problems.iter(), options);
+        self.ask_for_platform(std::iter::once(opened), options);
     }
 
     fn describe_clusters(&mut self, each: &Result<Each, Problem>, options: &Options) {
@@ -115,9 +140,10 @@ impl Preview {
             counted(total(Plan::host_count), "host", "hosts"),
             vms(total(Plan::vm_count)),
         );
-        self.can_import = true;
+        self.can_import = self.errors.is_empty();
+        self.warnings = each.problems.len();
         self.separate_clusters = Some(each.clusters.len());
-        self.ask_for_platform(opened(each).flat_map(|one| &one.problems), options);
+        self.ask_for_platform(opened(each), options);
         // Neither applies to separate clusters.
         for group in &mut self.groups {
             let inputs = &mut group.controls.inputs;
@@ -126,27 +152,24 @@ impl Preview {
         self.groups.retain(|one| !one.controls.inputs.is_empty());
     }
 
+    /// Makes the platform a question if one of the plans only assumes it.
     fn ask_for_platform<'a>(
         &mut self,
-        mut problems: impl Iterator<Item = &'a Problem>,
+        mut all: impl Iterator<Item = &'a Opened>,
         options: &Options,
     ) {
-        let is_assumed = problems.any(|problem| problem.code.0 == code::ASSUMED_PLATFORM);
+        let is_assumption = |problem: &Problem| problem.code.0 == code::ASSUMED_PLATFORM;
+        let assumed = all.find(|one| one.problems.iter().any(is_assumption));
         let mut groups = self.groups.iter_mut();
         let Some(group) = groups.find(|group| group.controls.legend == PLATFORM) else {
             return;
         };
-        group.is_question = is_assumed || options.platform.is_some();
-        for input in &mut group.controls.inputs {
-            if let (true, Choice::One(values, _)) = (is_assumed, &mut input.choice) {
-                "The input does not name its platform".clone_into(&mut input.label);
-                for (_, label) in values.iter_mut().take(1) {
-                    *label = match label.split_once(": ") {
-                        Some((_, platform)) => format!("{platform} (assumed)"),
-                        None => "Use the default".to_owned(),
-                    };
-                }
-            }
+        group.is_question = assumed.is_some() || options.platform.is_some();
+        if let Some((assumed, input)) = assumed.zip(group.controls.inputs.first_mut())
+            && let Choice::One(values, _) = &mut input.choice
+            && let Some((_, default)) = values.first_mut()
+        {
+            *default = format!("{} (assumed)", assumed.plan.platform.facts().name);
         }
     }
 
@@ -161,8 +184,6 @@ impl Preview {
         Some(text)
     }
 }
-
-const PLATFORM: &str = "Platform";
 
 /// Gives the platform its own group, and turns the choice of cluster into a list.
 fn groups(all: Vec<Controls>, clusters: usize) -> Vec<Group> {
@@ -226,7 +247,7 @@ fn mapped_kind(controls: &Controls) -> Option<&str> {
 /// is read by a guessed mapping.
 fn blocks(controls: &Controls) -> bool {
     let mut inputs = controls.inputs.iter();
-    inputs.any(|input| ["host-memory", "host-cores"].contains(&input.name.as_str()))
+    inputs.any(|input| [HOST_MEMORY, HOST_CORES].contains(&input.name.as_str()))
         || (!controls.closed && mapped_kind(controls).is_some_and(|kind| kind != "none"))
 }
 

@@ -59,7 +59,7 @@ pub fn content(preview: &Preview, what: &str, questions: &[String], details: &An
                     <small>{ format!("Read from {what}") }</small>
                 </div>
             </div>
-            <div class="import-groups">{ for asked.into_iter().map(|one| group(one, false)) }</div>
+            <div class="import-groups">{ for asked.into_iter().map(|one| group(preview, one, false)) }</div>
             <section>
                 if !preview.findings.is_empty() {
                     <h3>{ "Notes that affect the verdict" }</h3>
@@ -69,7 +69,7 @@ pub fn content(preview: &Preview, what: &str, questions: &[String], details: &An
             <div>
                 <details class="import-more">
                     <summary>{ "Options" }</summary>
-                    <div class="import-groups">{ for optional.into_iter().map(|one| group(one, true)) }</div>
+                    <div class="import-groups">{ for optional.into_iter().map(|one| group(preview, one, true)) }</div>
                 </details>
                 <details class="import-more">
                     <summary>{ summary }</summary>
@@ -97,10 +97,14 @@ pub fn finding(note: &ImportNote) -> Html {
 }
 
 /// A group of inputs. Only a column mapping has a visible legend, and an optional one is folded.
-fn group(group: &Group, is_optional: bool) -> Html {
+fn group(preview: &Preview, group: &Group, is_optional: bool) -> Html {
     let (legend, inputs) = (&group.controls.legend, &group.controls.inputs);
     let is_mapping = inputs.iter().any(|input| input.name.starts_with("table-"));
-    let fields = html! { <div class="import-fields">{ for inputs.iter().map(input) }</div> };
+    let field = |one: &Input| {
+        let error = preview.errors.iter().find(|(name, _)| *name == one.name);
+        input(one, error.map(|(_, error)| error.as_str()))
+    };
+    let fields = html! { <div class="import-fields">{ for inputs.iter().map(field) }</div> };
     if is_mapping && is_optional {
         return html! { <details key={legend.as_str()}><summary>{ legend }</summary>{ fields }</details> };
     }
@@ -112,7 +116,7 @@ fn group(group: &Group, is_optional: bool) -> Html {
     }
 }
 
-fn input(input: &Input) -> Html {
+fn input(input: &Input, error: Option<&str>) -> Html {
     let name = input.name.clone();
     let field = match &input.choice {
         Choice::Check(value, is_set) | Choice::Either(value, is_set) => {
@@ -135,10 +139,17 @@ fn input(input: &Input) -> Html {
             html! { <select {name}>{ for values.iter().map(option) }</select> }
         }
         Choice::Text(text) => {
-            html! { <input type="text" {name} value={text.clone()} autocomplete="off" /> }
+            html! { <input type="text" {name} value={text.clone()} autocomplete="off" aria-invalid={error.map(|_| "true")} /> }
         }
     };
-    html! { <label key={input.name.as_str()}><span class="label">{ &input.label }</span>{ field }</label> }
+    html! {
+        <div key={input.name.as_str()} class={(input.name == "hosts").then_some("is-wide")}>
+            <label><span class="label">{ &input.label }</span>{ field }</label>
+            if let Some(error) = error {
+                <p class="error" role="alert">{ error.to_owned() }</p>
+            }
+        </div>
+    }
 }
 
 /// The preview with the value of an input event.

@@ -35,7 +35,8 @@ pub fn row(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
             </>
         },
     };
-    html! { <tr role="row" key={found.index}>{ name(page, found) }{ cells }</tr> }
+    let is_unrated = found.entry.status() == Some(SummaryStatus::NotApplicable);
+    html! { <tr role="row" key={found.index} class={is_unrated.then_some("is-unrated")}>{ name(page, found) }{ cells }</tr> }
 }
 
 fn name(page: Page<'_>, found: &Found<'_>) -> Html {

@@ -1,6 +1,6 @@
 //! The headline and the summary cards of the fleet.
 
-use headroom::base::words::{counted, list, vms};
+use headroom::base::words::{capitalised, counted, list, vms};
 use headroom::model::{CheckKind, Plan};
 use headroom::settings::choices::Choice;
 use headroom::units::count;
@@ -67,23 +67,14 @@ fn title(clusters: &Clusters) -> String {
 
 /// The checks behind the worst status, and the entries that have none.
 fn reasons(clusters: &Clusters) -> String {
-    let causes = |status, state| {
-        let cause = |kind: &CheckKind| {
-            let rows = clusters.with_status(status).filter_map(Entry::row);
-            let summaries = rows.filter_map(|row| row.summary.as_ref());
-            let number = summaries.filter(|one| one.state(*kind) == state).count() as u64;
-            (number > 0).then(|| format!("{} in {}", kind.word().phrase, count(number)))
-        };
-        let causes: Vec<String> = CheckKind::ALL.iter().filter_map(cause).collect();
-        (!causes.is_empty()).then(|| list(causes, usize::MAX))
-    };
-    let failed = causes(SummaryStatus::NotSafe, CheckState::Fail);
-    let open = || causes(SummaryStatus::Unconfirmed, CheckState::Unconfirmed);
-    let checks = match failed {
-        Some(failed) => Some(format!("Failed checks: {failed}.")),
-        None => open().map(|open| format!("Unconfirmed checks: {open}.")),
-    };
-    let sentences = [checks, purchases(clusters), unrated(clusters)];
+    let checks = causes(clusters, SummaryStatus::NotSafe, CheckState::Fail).or_else(|| {
+        causes(
+            clusters,
+            SummaryStatus::Unconfirmed,
+            CheckState::Unconfirmed,
+        )
+    });
+    let sentences = [checks, free_fixes(clusters), unrated(clusters)];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
     if sentences.is_empty() {
         "No check fails or is unconfirmed in any cluster.".to_owned()
@@ -92,17 +83,36 @@ fn reasons(clusters: &Clusters) -> String {
     }
 }
 
-/// How many unsafe clusters can be fixed without buying hosts, once all have their next step.
-fn purchases(clusters: &Clusters) -> Option<String> {
+/// For example, `The capacity check fails in 6 and the HA check in 5.`
+fn causes(clusters: &Clusters, status: SummaryStatus, state: CheckState) -> Option<String> {
+    let mut verb = match state {
+        CheckState::Fail => " fails",
+        _ => " is unconfirmed",
+    };
+    let cause = |kind: &CheckKind| {
+        let rows = clusters.with_status(status).filter_map(Entry::row);
+        let summaries = rows.filter_map(|row| row.summary.as_ref());
+        let number = summaries.filter(|one| one.state(*kind) == state).count() as u64;
+        (number > 0).then(|| {
+            let (check, verb) = (kind.word().phrase, std::mem::take(&mut verb));
+            format!("the {check} check{verb} in {}", count(number))
+        })
+    };
+    let causes = list(CheckKind::ALL.iter().filter_map(cause), usize::MAX);
+    (!causes.is_empty()).then(|| format!("{}.", capitalised(&causes)))
+}
+
+/// How many unsafe clusters need only settings and moves, once all have their next step.
+fn free_fixes(clusters: &Clusters) -> Option<String> {
     let mut free = 0;
     for entry in clusters.with_status(SummaryStatus::NotSafe) {
         match &entry.advice {
             Advice::Pending => return None,
-            Advice::Fix(step) if !step.is_purchase => free += 1,
+            Advice::Fix(step) if step.is_free => free += 1,
             Advice::Fix(_) | Advice::NoFix => {}
         }
     }
-    (free > 0).then(|| format!("{} can be fixed without new hosts.", count(free)))
+    (free > 0).then(|| format!("Settings or VM moves fix {}.", count(free)))
 }
 
 fn unrated(clusters: &Clusters) -> Option<String> {
@@ -195,7 +205,7 @@ mod tests {
         assert_eq!(title(&clusters), "1 of 2 clusters is not safe");
         assert_eq!(
             reasons(&clusters),
-            "Failed checks: capacity in 1. Not rated: 1 standalone host."
+            "The capacity check fails in 1. Not rated: 1 standalone host."
         );
     }
 }

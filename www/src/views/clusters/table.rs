@@ -38,7 +38,7 @@ pub fn card(page: Page<'_>, clusters: &Clusters) -> Html {
                             { sortable(page, clusters, Column::Name, "Cluster") }
                             { sortable(page, clusters, Column::Status, "Status") }
                             { for CheckKind::ALL.iter().map(check) }
-                            { sortable(page, clusters, Column::Utilization, "N+1 memory used") }
+                            { sortable(page, clusters, Column::Utilization, "N+1 memory") }
                             <th scope="col" class="fleet-finding">{ "Finding and next step" }</th>
                         </tr>
                     </thead>
@@ -145,7 +145,7 @@ fn footer(page: Page<'_>, clusters: &Clusters) -> Html {
         <div class="fleet-footer">
             <ul aria-label="Legend">
                 { for CheckState::ALL.map(entry) }
-                <li>{ "The tick on each meter marks 100%" }</li>
+                <li>{ "Meters show the memory in use after a failure, with a tick at 100%" }</li>
             </ul>
             <div>
                 <span>{ format!("{hosts} and {} from {}", vms(total(Plan::vm_count)), clusters.what) }</span>

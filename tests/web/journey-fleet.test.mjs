@@ -1,0 +1,69 @@
+// Journey: find the clusters at risk in an export.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { journey, launchBrowser, openPage, openView, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { workbook } from './workbook.mjs';
+
+const host = (name, cluster) => [name, cluster, 32, 262_144, 'VMware ESXi 8.0.2 build-22380479'];
+const vm = (name, gib, cluster, on, rule = '') => [name, 'poweredOn', 4, gib * 1024, cluster, on, rule && 'antiAffinity', rule];
+
+/** An RVTools export with one cluster for each kind of finding. */
+const EXPORT = workbook({
+  vInfo: [
+    ['VM', 'Powerstate', 'CPUs', 'Memory', 'Cluster', 'Host', 'Cluster rule(s)', 'Cluster rule name(s)'],
+    vm('erp-1', 160, 'Full', 'full-1'),
+    vm('erp-2', 160, 'Full', 'full-2'),
+    vm('oracle', 32, 'No HA', 'noha-1'),
+    vm('dc-1', 8, 'Rules', 'rules-1', 'separate-dcs'),
+    vm('dc-2', 8, 'Rules', 'rules-2', 'separate-dcs'),
+    vm('build', 16, 'Good', 'good-1'),
+    vm('kiosk', 8, 'Branch', 'branch-1'),
+  ],
+  vHost: [
+    ['Host', 'Cluster', '# Cores', '# Memory', 'ESX Version'],
+    ...Object.entries({ full: 'Full', noha: 'No HA', rules: 'Rules', good: 'Good' }).flatMap(([name, cluster]) => [host(`${name}-1`, cluster), host(`${name}-2`, cluster)]),
+    host('branch-1', 'Branch'),
+  ],
+  vCluster: [['Name', 'HA enabled'], ...['Full', 'No HA', 'Rules', 'Good', 'Branch'].map((name) => [name, name === 'No HA' ? 'False' : 'True'])],
+});
+
+test('an export shows the clusters at risk, each with a next step, within 2 steps', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const user = journey();
+  await user.click(page.locator('main').getByRole('link', { name: /Check my cluster/ }));
+  await user.upload(page.locator('input[type=file]').last(), { name: 'rvtools.xlsx', mimeType: 'application/octet-stream', buffer: EXPORT });
+  await page.getByRole('heading', { level: 1, name: '2 of 4 clusters are not safe' }).waitFor();
+  await settled(page);
+  assert.equal(user.steps, 2);
+
+  const row = (name) => page.locator('#clusters tbody tr').filter({ has: page.getByRole('button', { name, exact: true }) });
+  const expected = [
+    ['Full', 'Not safe', ['Capacity'], /^Add one 256 GiB host/],
+    ['No HA', 'Not safe', ['HA'], /^Turn on HA/],
+    ['Rules', 'Unconfirmed', ['Rules'], /rules/],
+    ['Good', 'Safe', [], /^Capacity for \d+ more VMs/],
+    ['Branch', 'Standalone', ['Capacity'], /^Review this host/],
+  ];
+  assert.deepEqual(await page.locator('.fleet-name').allInnerTexts(), expected.map(([name]) => name));
+  for (const [name, status, concerns, step] of expected) {
+    assert.equal(await row(name).locator('.fleet-status').innerText(), status);
+    assert.deepEqual(await row(name).locator('.is-concern').evaluateAll((cells) => cells.map((cell) => cell.dataset.head)), concerns);
+    assert.match(await row(name).locator('.fleet-step').innerText(), step);
+  }
+
+  // A next step opens an overview with the same status and the same first fix.
+  for (const [name, status] of expected.slice(0, 3)) {
+    const step = row(name).locator('.fleet-step');
+    const title = await step.evaluate((button) => button.firstChild.textContent);
+    await step.click();
+    await page.locator('#fixes .is-best').getByRole('heading', { name: title, exact: true }).waitFor();
+    assert.ok((await verdictOf(page).innerText()).startsWith(status));
+    await openView(page, 'clusters');
+  }
+
+  await page.getByRole('button', { name: 'Review the import notes' }).click();
+  await page.getByRole('dialog').getByText(/2 VMs are in DRS rules/).waitFor();
+  await page.getByRole('button', { name: 'All notes of Rules' }).click();
+  await viewOf(page, 'plan/notes').getByText(/2 VMs are in DRS rules/).first().waitFor();
+  assert.deepEqual(problems, []);
+});
