@@ -63,10 +63,10 @@ test('a pasted cluster is answered, and a pasted list takes the place of its VMs
   await paste(page, GANETI);
   await page.getByRole('button', { name: 'Import' }).click();
   await page.getByText(/If \S+ fails, .* cannot restart/).first().waitFor();
-  assert.match(await page.locator('.strip').innerText(), /large needs 3 GiB, .* is 2 GiB short/);
+  assert.match(await page.locator('#view').innerText(), /large needs 3 GiB, .* is 2 GiB short/);
   await paste(page, 'Name;Memory (GB);vCPU;Host\nsql;1,5;2;one\nweb;1;1;two\nbad;lots;1;two\n');
-  await page.getByRole('button', { name: 'Import' }).click();
-  await page.getByRole('listitem').getByText(/“lots” is not a number/).waitFor();
+  await page.getByRole('dialog').getByRole('listitem').getByText(/“lots” is not a number/).waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click();
   // The skipped row could be any VM.
   await verdict(page).getByText('Unconfirmed').first().waitFor();
   assert.deepEqual(problems, []);
