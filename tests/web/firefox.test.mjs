@@ -54,7 +54,7 @@ test('in Firefox a list is imported by a worker, and a link opens what it holds'
     const files = new DataTransfer();
     files.items.add(new File(['Host,Memory (GB),Cores\nn1,64,16\nn2,64,16\n'], 'hosts.csv'));
     files.items.add(new File(['VM,Memory (GB),vCPUs,Host\na,8,2,n1\nb,8,2,n2\n'], 'vms.csv'));
-    const input = document.querySelector('input[type=file]');
+    const input = document.querySelector('.menu input[type=file]');
     input.files = files.files;
     input.dispatchEvent(new Event('change', { bubbles: true }));
   });
@@ -79,19 +79,19 @@ test('in Firefox a worker that cannot be loaded is done without, and after the f
   const served = await servePage(t);
   const browser = await launch(t);
   served.refused = /^worker-/;
-  const alone = await open(browser, served.url);
+  const alone = await open(browser, `${served.url}#/overview`);
   await says(alone.page, '.verdict', 'Any 1 of 12 hosts can fail');
-  await says(alone.page, '.advice.list', 'No action is needed');
+  await says(alone.page, '#fixes', 'After this change');
   await alone.page.close();
 
   served.refused = null;
-  const { page } = await open(browser, served.url);
+  const { page } = await open(browser, `${served.url}#/overview`);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
   await page.reload();
   await served.close();
   await page.reload();
   await started(page);
   await says(page, '.verdict', 'Any 1 of 12 hosts can fail');
-  await page.evaluate(() => document.getElementById('tab-maintenance').click());
-  await says(page, '#night', 'Patching 12 hosts');
+  await page.evaluate(() => { location.hash = '/maintenance'; });
+  await says(page, '#view', 'Patching 12 hosts');
 });

@@ -77,6 +77,8 @@ test('several files are one inventory', async (t) => {
     ['hosts.json', '{"Name":"N1","LogicalProcessorCount":16,"MemoryCapacity":68719476736}'],
   );
   await dialog(page).getByText('The plan will have 1 host with 64 GiB of memory, and 2 VMs (2 running).').waitFor();
+  await dialog(page).getByLabel('Hosts to import').waitFor();
+  await unfold(page, 'Details');
   await dialog(page).getByText(/1 VM runs on a host that is not listed: n9, first in row 3/).first().waitFor();
   await dialog(page).getByRole('button', { name: 'Import' }).click();
   await page.getByText(/Opened the files as/).waitFor();

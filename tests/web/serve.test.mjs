@@ -25,11 +25,11 @@ test('the development build imports a workbook and shows its verdict and a furth
   const { page, problems } = await openPage(await launchBrowser(t), served);
   await page.getByText(/Any 1 of 12 hosts/).first().waitFor();
   const workbook = { name: 'rvtools.xlsx', mimeType: 'application/octet-stream', buffer: rvtools(100, 12.5) };
-  await page.locator('input[type=file]').setInputFiles([workbook]);
+  await page.locator('.menu input[type=file]').setInputFiles([workbook]);
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText(/of 3 hosts/).first().waitFor();
   await openView(page, 'maintenance');
   await settled(page);
-  await page.locator('main table').first().waitFor();
+  await page.getByText('Patching 3 hosts').first().waitFor();
   assert.deepEqual(problems, []);
 });

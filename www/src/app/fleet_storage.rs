@@ -23,7 +23,8 @@ const DELAY: u32 = 100;
 #[hook]
 pub fn use_fleet_storage(model: &Model, dispatch: &Callback<Action>) {
     let dispatch = dispatch.reform(Action::Fleet);
-    use_effect_with((), move |()| resume(dispatch));
+    let own = model.own().0.clone();
+    use_effect_with((), move |()| resume(dispatch, own.name.clone()));
     let clusters = model.clusters.clone();
     let clusters = clusters.filter(|clusters| !clusters.entries.is_empty());
     // The open cluster is autosaved as the user's plan, so its edits count only once it is left.
@@ -57,16 +58,20 @@ pub fn use_fleet_storage(model: &Model, dispatch: &Callback<Action>) {
     });
 }
 
-fn resume(dispatch: Callback<FleetAction>) {
+fn resume(dispatch: Callback<FleetAction>, own_name: String) {
     let stored = in_tab(InTab::Clusters).unwrap_or_default();
     let Some((what, text)) = stored.split_once('\n') else {
         return;
     };
     let what = what.to_owned();
-    let facts = in_tab(InTab::ClusterFacts).unwrap_or_default();
+    let facts = in_tab(InTab::ClusterFacts);
     dispatch.emit(FleetAction::Resuming(what.clone()));
     worker::ask(ResumeFleet(text.to_owned()), None, move |members| {
-        let clusters = with_facts(members.unwrap_or_default(), &what, &facts);
+        let members = members.unwrap_or_default();
+        // Earlier releases stored no facts, so only the name identifies the open cluster.
+        let namesake = members.iter().position(|member| member.name == own_name);
+        let facts = facts.or_else(|| namesake.map(|index| format!("open {index}")));
+        let clusters = with_facts(members, &what, &facts.unwrap_or_default());
         dispatch.emit(FleetAction::Resumed(clusters));
     });
 }

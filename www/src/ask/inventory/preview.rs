@@ -188,9 +188,20 @@ impl Preview {
 /// Gives the platform its own group, and turns the choice of cluster into a list.
 fn groups(all: Vec<Controls>, clusters: usize) -> Vec<Group> {
     let mut groups = Vec::new();
+    let mut legends = Vec::new();
     for mut controls in all {
+        // The dialog identifies a group by its legend, which the tables of one text would share.
+        legends.push(controls.legend.clone());
+        let uses = legends
+            .iter()
+            .filter(|one| **one == controls.legend)
+            .count();
+        if uses > 1 {
+            controls.legend = format!("{} ({uses})", controls.legend);
+        }
         let is_named = |input: &Input, name: &str| input.name == name;
         let is_cluster = controls.inputs.iter().any(|one| is_named(one, "cluster"));
+        let has_host_choice = controls.inputs.iter().any(|one| is_named(one, "hosts"));
         if is_cluster {
             controls.inputs = vec![cluster_list(&controls.inputs, clusters)];
         }
@@ -208,7 +219,7 @@ fn groups(all: Vec<Controls>, clusters: usize) -> Vec<Group> {
         }
         let is_unmapped = mapped_kind(&controls).is_some() && !controls.closed;
         groups.push(Group {
-            is_question: is_cluster || is_unmapped || blocks(&controls),
+            is_question: is_cluster || has_host_choice || is_unmapped || blocks(&controls),
             controls,
         });
     }

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 use crate::ask::inventory::{Group, Preview};
 use crate::ask::tables::EACH_CLUSTER;
-use crate::kit::answer::pieces;
-use crate::kit::{Answer, Icon, check_class, check_icon};
+use crate::kit::answer::{Piece, pieces};
+use crate::kit::{Icon, check_class, check_icon};
 
 /// Adds the legends of a preview's questions.
 pub fn add_questions(legends: &mut Vec<String>, preview: &Preview) {
@@ -33,7 +33,7 @@ pub fn imports_each(preview: &Preview) -> bool {
 }
 
 /// Everything above the buttons. `questions` are the legends of the groups that are always shown.
-pub fn content(preview: &Preview, what: &str, questions: &[String], details: &Answer) -> Html {
+pub fn content(preview: &Preview, what: &str, questions: &[String], details: &[Piece]) -> Html {
     let is_question = |group: &&Group| questions.contains(&group.controls.legend);
     let (asked, optional): (Vec<_>, Vec<_>) = preview.groups.iter().partition(is_question);
     let (icon, tone) = if preview.can_import {
@@ -73,7 +73,7 @@ pub fn content(preview: &Preview, what: &str, questions: &[String], details: &An
                 </details>
                 <details class="import-more">
                     <summary>{ summary }</summary>
-                    <div class="import-details">{ pieces(&details.pieces) }</div>
+                    <div class="import-details">{ pieces(details) }</div>
                 </details>
             </div>
         </>

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use headroom::base::words::counted;
 use headroom::format::import::own_part;
 use headroom::model::Plan;
+use headroom::report::blocks::TextSection;
 use js_sys::Array;
 use yew::prelude::*;
 
@@ -20,8 +21,9 @@ use crate::ask::inventory::{Choose, CompareSlots, Look, Preview, Seen, Take};
 use crate::browser::files::form_text;
 use crate::browser::storage;
 use crate::browser::worker::{Heard, Worker, ask_alone, prepare_each};
+use crate::kit::answer::Piece;
 use crate::kit::dialog::close;
-use crate::kit::{Answer, Dialog, Shared};
+use crate::kit::{Dialog, Shared};
 use crate::state::open::{Arrived, Refusal};
 use crate::state::{self, Action, Clusters, FleetAction, Model, Notice, Offer, example};
 pub use form::finding;
@@ -65,18 +67,18 @@ pub fn revision(model: &Model, texts: &Array) -> Option<Revision> {
 
 /// The details of a preview. Another worker adds the comparison of HA slots, if there is one.
 #[hook]
-fn use_details(preview: Option<&Preview>) -> Option<Shared<Answer>> {
+fn use_details(preview: Option<&Preview>) -> Option<Shared<Vec<Piece>>> {
     let wanted = preview.and_then(|preview| {
         let (outcome, slots) = (preview.details.clone(), preview.slots.clone()?);
         Some(Shared::new(CompareSlots { outcome, slots }))
     });
-    let made = use_state(|| None::<(Shared<CompareSlots>, Shared<Answer>)>);
+    let made = use_state(|| None::<(Shared<CompareSlots>, Shared<Vec<Piece>>)>);
     let setter = made.setter();
     use_effect_with(wanted.clone(), move |wanted| {
         let job = wanted.clone().map(|request| {
             ask_alone(CompareSlots::clone(&request), None, move |heard| {
                 if let Heard::Answer(Some(outcome)) = heard {
-                    setter.set(Some((request.clone(), Shared::new(Answer::from(outcome)))));
+                    setter.set(Some((request.clone(), unfolded(outcome))));
                 }
             })
         });
@@ -84,8 +86,13 @@ fn use_details(preview: Option<&Preview>) -> Option<Shared<Answer>> {
     });
     match &*made {
         Some((request, details)) if Some(request) == wanted.as_ref() => Some(details.clone()),
-        _ => preview.map(|preview| Shared::new(Answer::from(preview.details.clone()))),
+        _ => preview.map(|preview| unfolded(preview.details.clone())),
     }
+}
+
+/// The blocks of a text. The dialog already folds them as a whole.
+fn unfolded(text: TextSection) -> Shared<Vec<Piece>> {
+    Shared::new(text.blocks.into_iter().map(Piece::from).collect())
 }
 
 /// The progress of reading, and then the dialog if one is needed.

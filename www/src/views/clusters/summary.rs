@@ -1,6 +1,6 @@
 //! The headline and the summary cards of the fleet.
 
-use headroom::base::words::{capitalised, counted, list, vms};
+use headroom::base::words::{capitalised, counted, list, verb, vms};
 use headroom::model::{CheckKind, Plan};
 use headroom::settings::choices::Choice;
 use headroom::units::count;
@@ -85,7 +85,7 @@ fn reasons(clusters: &Clusters) -> String {
 
 /// For example, `The capacity check fails in 6 and the HA check in 5.`
 fn causes(clusters: &Clusters, status: SummaryStatus, state: CheckState) -> Option<String> {
-    let mut verb = match state {
+    let mut result = match state {
         CheckState::Fail => " fails",
         _ => " is unconfirmed",
     };
@@ -94,8 +94,8 @@ fn causes(clusters: &Clusters, status: SummaryStatus, state: CheckState) -> Opti
         let summaries = rows.filter_map(|row| row.summary.as_ref());
         let number = summaries.filter(|one| one.state(*kind) == state).count() as u64;
         (number > 0).then(|| {
-            let (check, verb) = (kind.word().phrase, std::mem::take(&mut verb));
-            format!("the {check} check{verb} in {}", count(number))
+            let (check, result) = (kind.word().phrase, std::mem::take(&mut result));
+            format!("the {check} check{result} in {}", count(number))
         })
     };
     let causes = list(CheckKind::ALL.iter().filter_map(cause), usize::MAX);
@@ -112,7 +112,8 @@ fn free_fixes(clusters: &Clusters) -> Option<String> {
             Advice::Fix(_) | Advice::NoFix => {}
         }
     }
-    (free > 0).then(|| format!("Settings or VM moves fix {}.", count(free)))
+    let (number, need) = (count(free), verb(free, "need"));
+    (free > 0).then(|| format!("Of these, {number} {need} only settings or VM moves."))
 }
 
 fn unrated(clusters: &Clusters) -> Option<String> {
