@@ -107,7 +107,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   await appStarted(page);
   await page.getByRole('heading', { name: 'Move 1 VM' }).waitFor();
   await settled(page);
-  assert.deepEqual([await statusOf(page, 'Today'), await statusOf(page, 'After this change')], ['Not safe', 'Safe']);
+  assert.deepEqual([await statusOf(page, 'Today'), await statusOf(page, 'After this change')], ['Not safe', 'Tight']);
   assert.match(await page.locator('.failure-picture').innerText(), /h0 fails/);
   assert.deepEqual(await accessibilityProblems(page), []);
 
@@ -127,7 +127,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   await banner.getByRole('link', { name: 'Open preview' }).click();
 
   await button(page, 'Mark as done').click();
-  await verdictOf(page).getByText('Safe', { exact: true }).waitFor();
+  await verdictOf(page).getByText('Tight', { exact: true }).waitFor();
   await page.getByRole('heading', { name: 'Nothing needs fixing' }).waitFor();
   assert.equal(await banner.count(), 0);
   assert.deepEqual(problems, []);
