@@ -157,25 +157,25 @@ test('the summary has one page, and the full report has every result and no cont
   assert.ok(pages.length >= 4 && pages.length <= 26, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
-  for (const heading of ['Hosts', 'Failures', 'Placement', 'Migration', 'Maintenance', 'Outage', 'Growth', 'Rules']) {
-    assert.ok(text.includes(heading), heading);
+  for (const heading of ['Simulate', 'All combinations', 'Outage time', 'Growth', 'Storage', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed', 'Moves']) {
+    assert.ok(text.includes(`› ${heading}`), heading);
   }
   const figures = [
-    /^Example: 120 virtual servers on 12 hosts, .* Safe Any 1 of 12 hosts can fail/,
+    /^Example: 120 virtual servers on 12 hosts .* Safe Any 1 of 12 hosts can fail/,
     /some VMs cannot restart in 3 of 66 scenarios/,
-    /hv01 70\.8 of 89\.6 GiB/,
+    /hv01 71 GiB 18 GiB/,
     /hv12 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
     /17 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure\./,
     /The proposed placement tolerates 1 host failure\./,
-    /file01 18 11\.04 GiB 26 s/,
+    /file01 18 11 GiB 8\.7 s/,
     /Drain of hv1\d, by destination/,
     /1,024 GiB 5[34] min/,
   ];
   for (const figure of figures) assert.match(text, figure);
   // Every VM has its row: the table is not cut off where the page shows its first rows only.
-  const names = await page.getByRole('table', { name: /^Proposed placement, and where/ }).locator('tbody th').allTextContents();
-  assert.equal(names.length, 120);
-  assert.deepEqual(names.filter((vm) => !text.includes(`${vm} – hv`)), []);
+  const rows = await page.getByRole('table', { name: /^All VMs/ }).locator('tbody tr').allInnerTexts();
+  assert.equal(rows.length, 120);
+  assert.deepEqual(rows.filter((row) => !text.includes(row.trim().replace(/\s+/g, ' '))), []);
   assert.doesNotMatch(text, /of 120 rows/);
   assert.deepEqual(await controlsOnPaper(page), []);
   assert.deepEqual(problems, []);
@@ -190,10 +190,10 @@ test('a large plan is printed whole', async (t) => {
   const pages = await printed(page, 'report');
   assert.ok(pages.length >= 10, `${pages.length} pages`);
   const text = inOneLine(pages);
-  const names = await page.getByRole('table', { name: /^Proposed placement, and where/ }).locator('tbody th').allTextContents();
+  const names = await page.getByRole('table', { name: /^All VMs/ }).locator('tbody th').allTextContents();
   assert.equal(names.length, 372, 'all but templates and stopped VMs');
   assert.deepEqual(names.filter((vm) => !text.includes(vm)), []);
-  assert.ok(text.includes('server-00399.example.org'));
+  assert.ok(text.includes('server-00399'));
   assert.deepEqual(await controlsOnPaper(page), []);
   assert.deepEqual(problems, []);
 });

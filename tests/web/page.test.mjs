@@ -362,7 +362,7 @@ test('what-if controls open a preview and leave the plan unchanged', async (t) =
   await side('After this change').getByText('Not safe').waitFor();
   await page.getByRole('heading', { name: 'Add one 160 GiB host, add 100 VMs' }).waitFor();
   await page.getByRole('button', { name: 'Discard' }).click();
-  await page.getByRole('heading', { level: 1, name: /Any 1 of 12 hosts can fail/ }).waitFor();
+  await page.locator('#view.is-overview').getByText('Any 1 of 12 hosts can fail').waitFor();
   assert.equal(await side('Proposed change').count(), 0);
   assert.equal(await saved(page), null);
   assert.deepEqual(problems, []);
