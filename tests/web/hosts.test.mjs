@@ -10,7 +10,7 @@ const barOf = (page, number) => host(page, number).locator('.plot').boundingBox(
 const heading = (page, name) => page.getByRole('heading', { name, exact: true }).waitFor();
 const hashIs = (page, hash) => page.waitForFunction((expected) => location.hash === expected, hash);
 
-/** Four Proxmox hosts with 100 GiB each. `db` fits nowhere else, and the scheduler sends `erp` to a full host. */
+/** Four Proxmox hosts with 100 GiB each. `db` fits nowhere else, and the scheduler overfills its host. */
 function clusterAtRisk() {
   const loads = [{ db: 70 }, { erp: 38 }, { app1: 20, app2: 16 }, { web1: 16, web2: 16, web3: 16 }];
   const name = (at) => `pve-0${at + 1}.lab.example`;
@@ -41,7 +41,7 @@ test('the overview draws the worst failure to scale, and links to the scheduler 
   assert.ok(misfit.x + misfit.width > track.x + track.width, 'it crosses the limit');
 
   await card.getByRole('button', { name: 'pve-01: 1 VM does not fit', pressed: true }).waitFor();
-  await card.getByText('pve-02 is also at risk').waitFor();
+  await card.getByText('pve-04 is also at risk').waitFor();
   await card.getByRole('button', { name: /^pve-02: May overcommit/ }).click();
   await heading(page, 'What happens if pve-02 fails');
   await card.getByText('Its only VM would fit.').waitFor();

@@ -116,6 +116,16 @@ fn nothing_restarts_without_quorum_or_without_ha() {
 }
 
 #[test]
+fn lost_storage_stops_the_vms_of_the_other_hosts() {
+    let mut plan = cluster(PlatformId::Vsphere8, &[(200, &[10][..]); 3]);
+    let storage = Edit::Text(Field::Setting("storage.kind"), "vsan".to_owned());
+    assert_eq!(storage.apply(&mut plan), Ok(()));
+    let pair = picture(&plan, &[1, 2]);
+    assert!(pair.outcome.starts_with("Storage"), "{}", pair.outcome);
+    assert_eq!(values(&pair), ["Failed", "Failed", "VMs stop"]);
+}
+
+#[test]
 fn a_limit_other_than_memory_is_named() {
     let mut plan = cluster(
         PlatformId::HyperV2022,

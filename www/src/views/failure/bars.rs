@@ -187,7 +187,7 @@ pub fn unplaced_row(chart: &LoadChart) -> Html {
     };
     html! {
         <div class="load-row load-unplaced">
-            <span class="load-name broken">{ "Down" }</span>
+            <span class="load-name broken">{ if chart.bars.iter().any(|bar| bar.misfit.is_some()) { "Others down" } else { "Down" } }</span>
             <span class="plot">
                 <svg role="img" aria-label={unplaced.label.clone()}>
                     { rect("load-misfit", 0.0, unplaced.width) }
