@@ -177,7 +177,7 @@ pub struct CompareRules;
 pub struct RuleComparison {
     /// The result for the rules of the plan's platform, in a few words.
     pub title: String,
-    /// The proved result, and how many rules agree with it.
+    /// The proved result, and which of the shown rules agree with it.
     pub headline: String,
     /// The rules of the plan's platform.
     pub own: Shared<Table>,
@@ -242,7 +242,7 @@ impl Ask for CompareRules {
         };
         Some(RuleComparison {
             title: rules_title(&own),
-            headline: rules::headline(answers, all),
+            headline: rules::headline(answers, if own.is_empty() { all } else { &own }),
             own: table(&own),
             others: table(&others),
             by_failures: rules::by_failures(answers, all).map(Shared::new),

@@ -3,6 +3,7 @@
 use headroom::advice::change::placed;
 use headroom::advice::moves::Advice;
 use headroom::assess::{Answers, Basis};
+use headroom::base::sorting::sort_by_key;
 use headroom::base::words::vms;
 use headroom::cluster::{Placement, VmIndex};
 use headroom::migration::band::{Band, Bands};
@@ -21,6 +22,9 @@ use super::load::{Changes, Loads};
 use super::{LoadChart, move_times, short_names};
 use crate::kit::Shared;
 use crate::kit::names::without_domain;
+
+/// The most hosts that the charts show at first.
+const MAX_HOSTS: usize = 16;
 
 /// The smallest change of placement that meets the target, or why there is none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -44,6 +48,8 @@ pub struct Comparison {
     /// What is known about the current placement.
     pub basis: String,
     pub proposal: Option<Proposal>,
+    /// The hosts that the charts of a large cluster show first. Empty if the charts show all hosts.
+    pub main_hosts: Vec<u32>,
     /// Whether both the fewest moves and a full rebalance are available.
     pub has_choice: bool,
     /// Every VM with its hosts. VMs that move come first.
@@ -146,6 +152,7 @@ impl Comparison {
         let has_current = answers.basis != Basis::Planned;
         let fewest = match has_current.then(|| analysis.moves()).flatten() {
             Some(Advice::Moves(found)) => Some(found.leads_to(&answers.cluster)),
+            Some(Advice::Safe) => Some(answers.placement.clone()),
             _ => None,
         };
         let rebalanced = match &answers.planned {
@@ -164,6 +171,7 @@ impl Comparison {
         let (before, after) = load_charts(plan, answers, shown);
         Some(Comparison {
             recommendation: Recommendation::new(analysis)?,
+            main_hosts: main_hosts(&before, &after),
             current: has_current.then(|| Shared::new(before)),
             basis: match answers.basis {
                 Basis::Given if !answers.cluster.breaks_rules() => {
@@ -208,6 +216,29 @@ fn load_charts(plan: &Plan, answers: &Answers, other: &Placement) -> (LoadChart,
     (before.chart(plan, scale), chart)
 }
 
+/// The hosts whose load changes most, and then the fullest ones.
+fn main_hosts(before: &LoadChart, after: &LoadChart) -> Vec<u32> {
+    if before.bars.len() <= MAX_HOSTS {
+        return Vec::new();
+    }
+    let mut hosts: Vec<_> = before.bars.iter().zip(&after.bars).collect();
+    let descending = |share: f32| -(share * 1e4) as i32;
+    sort_by_key(&mut hosts, |(now, then)| {
+        let leaving = now.used() - then.running.width;
+        let arriving = then.used() - then.running.width;
+        (
+            !now.is_short,
+            descending(leaving + arriving),
+            descending(now.used() - now.limit),
+        )
+    });
+    hosts
+        .iter()
+        .take(MAX_HOSTS)
+        .map(|(bar, _)| bar.host)
+        .collect()
+}
+
 impl Proposal {
     fn new(
         analysis: &Analysis,
@@ -229,6 +260,7 @@ impl Proposal {
         let all = vms(cluster.vms.len() as u64);
         let description = match (method, answers.basis) {
             (_, Basis::Planned) => "The status of this plan is based on this placement.".to_owned(),
+            _ if is_tested => "Keeps every VM where it runs.".to_owned(),
             (Method::FewestMoves, _) => format!("Moves {} of {all}.", count(moving)),
             (Method::Rebalance, _) => {
                 let moves = format!(

@@ -162,7 +162,7 @@ pub static ROUTES: [Route; 31] =
         Route::new("growth", Failover, "Growth", growth::growth)
             .heading(
                 "How many more VMs fit?",
-                "Headroom keeps the capacity that failover needs.",
+                "The capacity that failover needs stays reserved.",
             )
             .letter('g')
             .reported(),

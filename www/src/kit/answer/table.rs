@@ -118,7 +118,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                                 <th scope="col" class="no-print">{ "Method" }</th>
                             }
                             if applies.is_some() {
-                                <th scope="col" class="no-print">{ "Action" }</th>
+                                <th scope="col" class="no-print">{ "Change" }</th>
                             }
                         </tr>
                     </thead>
@@ -227,7 +227,7 @@ fn row(
                     </td>
                 }
                 if let Some(button) = button {
-                    <td role="cell" data-head="Action" class="no-print">{ button }</td>
+                    <td role="cell" data-head="Change" class="no-print">{ button }</td>
                 }
             </tr>
             if let Some(details) = &row.details {

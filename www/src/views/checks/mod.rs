@@ -3,7 +3,7 @@
 mod rules;
 mod storage;
 
-use headroom::base::words::{counted, verb};
+use headroom::base::words::{are, counted, verb};
 use headroom::model::CheckKind;
 use headroom::{Check, CheckState, Summary};
 use yew::prelude::*;
@@ -54,10 +54,7 @@ fn title(summary: &Summary) -> String {
     .map(number)
     {
         [0, 0, 0] => "No check fails".to_owned(),
-        [0, 0, assumed] => format!(
-            "No check fails, and {assumed} {} on an assumption",
-            verb(assumed, "rest")
-        ),
+        [0, 0, assumed] => format!("No check fails, and {assumed} {} assumed", are(assumed)),
         [0, open, _] => format!("{} {} confirmation", checks(open), verb(open, "need")),
         [failed, ..] => format!("{} {}", checks(failed), verb(failed, "fail")),
     }

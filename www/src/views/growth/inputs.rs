@@ -127,7 +127,7 @@ struct TextFieldProps {
     dispatch: Callback<Action>,
 }
 
-/// A field that keeps the typed text until it is valid or the plan's value changes.
+/// A field that keeps the typed text until it is valid, or until the values of its group change.
 #[component]
 fn TextField(props: &TextFieldProps) -> Html {
     let (input, values) = (props.input, props.values);
@@ -136,7 +136,12 @@ fn TextField(props: &TextFieldProps) -> Html {
     let warning = use_state_eq(|| None::<String>);
     {
         let (draft, error) = (draft.setter(), error.setter());
-        use_effect_with(values.text(input), move |_| {
+        let group = match input {
+            Input::Memory | Input::Vcpus => (Some(values.size), None),
+            Input::SecondMemory | Input::SecondVcpus => (values.second, None),
+            Input::Growth => (None, values.growth),
+        };
+        use_effect_with(group, move |_| {
             draft.set(None);
             error.set(None);
         });

@@ -88,13 +88,10 @@ fn headroom(page: Page<'_>, answers: &Answered) -> Html {
         };
         html! {
             <>
-                <p class="hero">{ &text.number }{ " " }<span>{ unit }</span></p>
+                <p class="hero">{ &text.number }{ " " }<span>{ unit }{ " by capacity" }</span></p>
                 <p class="soft">{ without_domain(plan, &text.sentence) }</p>
                 if status == SummaryStatus::Unconfirmed {
                     { note(html! { without_domain(plan, &answers.verdict.headline) }, page.link("checks", html! { "See the checks" })) }
-                }
-                if status != SummaryStatus::NotApplicable && text.number != "0" {
-                    <WithRestartCheck />
                 }
             </>
         }
@@ -108,6 +105,9 @@ fn headroom(page: Page<'_>, answers: &Answered) -> Html {
                     <p class="remark soft">{ without_domain(plan, limit) }</p>
                     { blocks(&answers.limit) }
                 </details>
+            }
+            if (status.recovers() || status == SummaryStatus::Unconfirmed) && text.number != "0" {
+                <WithRestartCheck />
             }
         </Card>
     }
@@ -123,9 +123,7 @@ fn WithRestartCheck() -> Html {
             <h3>{ "With the restart check" }</h3>
             if let Some(found) = found {
                 <p class="big">{ count(found.vms.into()) }{ " " }<span>{ if found.vms == 1 { "more VM" } else { "more VMs" } }</span></p>
-                <p class="soft">
-                    { found.limit.clone().unwrap_or_else(|| "The restart check and the CPU check still pass, and no VM has to move.".to_owned()) }
-                </p>
+                <p class="soft">{ &found.explanation }</p>
             }
             { requested.state() }
         </div>

@@ -11,8 +11,8 @@ use crate::dialogs::exports::save;
 use crate::kit::answer::blocks;
 use crate::kit::how::About;
 use crate::kit::names::without_domain;
-use crate::kit::table::DataTable;
-use crate::kit::{Card, Folded, Segment, Shared, segmented, status_pill, use_request};
+use crate::kit::table::{DataTable, Paper};
+use crate::kit::{Card, Folded, Segment, segmented, status_pill, use_request};
 use crate::page::Page;
 use crate::report::placement::{Comparison, Method, Proposal};
 use crate::report::{Answered, LoadChart, PlacementOffer};
@@ -76,12 +76,23 @@ struct ComparedProps {
 #[component]
 fn Compared(props: &ComparedProps) -> Html {
     let method = use_state(|| Method::FewestMoves);
+    let shows_all = use_state(|| false);
+    let is_report = use_context::<Paper>().is_some();
     let requested = use_request(ComparePlacements(*method));
     let found = requested.value.as_deref().and_then(Option::as_ref);
     let Some((comparison, about)) = found.zip(requested.about.as_ref()) else {
         return html! { <div key="waiting" class={classes!("card", requested.classes())}>{ requested.state() }</div> };
     };
     let links = &props.links;
+    let is_large = !comparison.main_hosts.is_empty() && !is_report;
+    let charts = Charts {
+        about,
+        only: (is_large && !*shows_all).then_some(&comparison.main_hosts),
+    };
+    let toggle = {
+        let shows_all = shows_all.clone();
+        Callback::from(move |_: MouseEvent| shows_all.set(!*shows_all))
+    };
     let segment = |(option, label): (Method, &'static str)| {
         let method = method.clone();
         Segment {
@@ -105,11 +116,21 @@ fn Compared(props: &ComparedProps) -> Html {
                 </section>
             }
             <div class={classes!(comparison.proposal.is_some().then_some("cols2"), "placements")}>
-                { current(props, comparison, about) }
+                { current(props, comparison, charts) }
                 if let Some(proposal) = &comparison.proposal {
-                    { proposed(props, proposal, about, choice) }
+                    { proposed(props, proposal, charts, choice) }
                 }
             </div>
+            if is_large {
+                <p class="soft">
+                    if let Some(hosts) = charts.only {
+                        { format!("The charts show the {} hosts that change most or are fullest. ", hosts.len()) }
+                    }
+                    <button type="button" class="plain" onclick={toggle}>
+                        { if *shows_all { "Show fewer hosts" } else { "Show all hosts" } }
+                    </button>
+                </p>
+            }
             if comparison.current.is_some() || comparison.proposal.is_some() {
                 <Card title="Host of each VM" subtitle="The last column shows where the VM fits if its host fails. Your scheduler may choose another host.">
                     <DataTable table={comparison.vms.clone()} page_size={PAGE_SIZE} />
@@ -120,7 +141,7 @@ fn Compared(props: &ComparedProps) -> Html {
     }
 }
 
-fn current(props: &ComparedProps, comparison: &Comparison, about: &About) -> Html {
+fn current(props: &ComparedProps, comparison: &Comparison, charts: Charts<'_>) -> Html {
     let Some(load) = &comparison.current else {
         return html! {
             <Card title="Current placement" subtitle="Not specified" class="placement-missing">
@@ -133,7 +154,7 @@ fn current(props: &ComparedProps, comparison: &Comparison, about: &About) -> Htm
     };
     html! {
         <Card title="Current placement" subtitle={comparison.basis.clone()}>
-            { status_and_load("Today", &props.summary, load, about) }
+            { charts.with_status("Today", &props.summary, load) }
         </Card>
     }
 }
@@ -141,10 +162,10 @@ fn current(props: &ComparedProps, comparison: &Comparison, about: &About) -> Htm
 fn proposed(
     props: &ComparedProps,
     proposal: &Proposal,
-    about: &About,
+    charts: Charts<'_>,
     choice: Option<Html>,
 ) -> Html {
-    let dispatch = &props.links.dispatch;
+    let (dispatch, about) = (&props.links.dispatch, charts.about);
     let (label, summary) = match (&proposal.summary, &proposal.moved) {
         (Some(summary), _) => ("After this change", Some(summary)),
         (None, None) => ("With this placement", Some(&props.summary)),
@@ -159,8 +180,8 @@ fn proposed(
     let actions = html! { <div class="no-print">{ for choice }</div> };
     html! {
         <Card {title} subtitle={proposal.description.clone()} {actions}>
-            { summary.map_or_else(|| load_chart(&proposal.load, &[]), |summary| {
-                status_and_load(label, summary, &proposal.load, about)
+            { summary.map_or_else(|| charts.load(&proposal.load), |summary| {
+                charts.with_status(label, summary, &proposal.load)
             }) }
             if proposal.method == Method::Rebalance {
                 <div class="row-buttons no-print">
@@ -175,27 +196,49 @@ fn proposed(
     }
 }
 
-fn status_and_load(
-    label: &'static str,
-    summary: &Summary,
-    load: &Shared<LoadChart>,
-    about: &About,
-) -> Html {
-    let headline = summary.short_headline.as_ref().unwrap_or(&summary.headline);
-    html! {
-        <>
-            <div class="placement-status">
-                <p class="inline"><b>{ label }</b>{ status_pill(summary) }</p>
-                <p class="soft">{ without_domain(&about.0, headline) }</p>
-            </div>
+/// How both placements are drawn.
+#[derive(Clone, Copy)]
+struct Charts<'a> {
+    about: &'a About,
+    /// The hosts to show, if not all.
+    only: Option<&'a Vec<u32>>,
+}
+
+impl Charts<'_> {
+    fn with_status(self, label: &'static str, summary: &Summary, load: &LoadChart) -> Html {
+        let headline = summary.short_headline.as_ref().unwrap_or(&summary.headline);
+        html! {
+            <>
+                <div class="placement-status">
+                    <p class="inline"><b>{ label }</b>{ status_pill(summary) }</p>
+                    <p class="soft">{ without_domain(&self.about.0, headline) }</p>
+                </div>
+                { self.load(load) }
+            </>
+        }
+    }
+
+    fn load(self, load: &LoadChart) -> Html {
+        let mut shown = load.clone();
+        shown
+            .bars
+            .retain(|bar| self.only.is_none_or(|hosts| hosts.contains(&bar.host)));
+        let has_moves = shown.bars.iter().any(|bar| bar.restarted.is_some());
+        html! {
             <div>
-                { load_chart(load, &[]) }
-                if load.bars.iter().any(|bar| bar.restarted.is_some()) {
-                    <div class="load-legend">
-                        <ul aria-label="Legend"><li class="is-running">{ "Stays" }</li><li class="is-restarted">{ "Moves here" }</li></ul>
-                    </div>
-                }
+                { load_chart(&shown, &[]) }
+                <div class="load-legend">
+                    <ul aria-label="Legend">
+                        <li class="is-running">{ if has_moves { "VMs that stay" } else { "VM memory" } }</li>
+                        if has_moves {
+                            <li class="is-restarted">{ "VMs that move here" }</li>
+                        }
+                        if shown.limit.is_none() {
+                            <li class="is-limit">{ "Usable memory" }</li>
+                        }
+                    </ul>
+                </div>
             </div>
-        </>
+        }
     }
 }
