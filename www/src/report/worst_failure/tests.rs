@@ -239,7 +239,8 @@ fn a_scheduler_that_misses_the_arrangement_is_shown_beside_it() {
 #[test]
 fn a_large_cluster_shows_the_failed_and_the_closest_host() {
     let mut hosts: Vec<(u64, &[u64])> = vec![(100, &[30, 30]); 64];
-    (hosts[40], hosts[50]) = ((100, &[70]), (100, &[25, 25]));
+    hosts[40] = (100, &[70]);
+    hosts[50] = (100, &[25, 25]);
     let worst = picture(&cluster(PlatformId::HyperV2022, &hosts), &[]);
     assert_eq!((worst.chart.bars.len(), worst.chart.omitted), (8, 56));
     assert_eq!(values(&worst)[6..], ["Failed", "20 GiB short"]);
