@@ -9,11 +9,14 @@ const OTHERS: [(&str, &str); 14] = [
     ("Ctrl+Z", "Undo"),
     ("Ctrl+Shift+Z", "Redo"),
     ("Ctrl+V", "Import the clipboard"),
-    ("Arrow keys", "Move between sections, tabs or hosts"),
+    ("Arrow keys", "Move between tabs or hosts"),
     ("F or Enter", "Fail or restore the selected host"),
     ("M", "Move a VM of the selected host with the arrow keys"),
     ("P", "Pin the VM being moved to that host"),
-    ("Arrow keys, Enter", "Go to the next cell of a plan table"),
+    (
+        "Arrow keys, Enter",
+        "Go to the next cell of an inventory table",
+    ),
     (
         "Tab",
         "Go to the next cell after typing; otherwise leave the table",

@@ -95,7 +95,7 @@ pub fn header(page: Page<'_>) -> Html {
                 <div class="verdict-line">
                     { emblem(Status::Unknown) }
                     <div>
-                        <h1><output class="verdict" aria-live="polite">{ headline }</output></h1>
+                        <h1 aria-label={headline}><output class="verdict" aria-live="polite">{ headline }</output></h1>
                         <p class="detail soft">{ advice }</p>
                     </div>
                 </div>
@@ -104,15 +104,17 @@ pub fn header(page: Page<'_>) -> Html {
     };
     let text = &answers.verdict;
     let (tone, plan) = (text.status, model.answered_plan());
+    let headline = without_domain(plan, &text.headline);
     html! {
         <section aria-label="Verdict" class={classes!("card", "verdict-card", age_class(model))}>
             <div class="verdict-line">
                 { emblem(tone) }
                 <div>
-                    <h1>
+                    // A live region does not name the heading around it.
+                    <h1 aria-label={format!("{}: {headline}", text.summary.label)}>
                         <output class="verdict" aria-live="polite">
                             <span class={classes!("word", tone.key())}>{ &text.summary.label }</span>
-                            <span class={tone.key()}>{ ": " }</span>{ without_domain(plan, &text.headline) }
+                            <span class={tone.key()}>{ ": " }</span>{ &headline }
                             { for staleness(model).map(|text| html! { <em>{ " " }{ text }</em> }) }
                         </output>
                     </h1>
