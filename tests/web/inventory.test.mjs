@@ -1,7 +1,7 @@
 // The Inventory section: the links from checks, the settings search, affinity rules and import notes.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, openView, partOf, servePage } from './harness.mjs';
+import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, openView, partOf, servePage, verdictOf } from './harness.mjs';
 import { workbook } from './workbook.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -22,7 +22,7 @@ const PLAN = {
 test('checks and the search lead to their fields, and entering a value settles the check', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await upload(page, 'plan.json', JSON.stringify(PLAN));
-  await page.getByRole('heading', { name: /Any 1 of 3 hosts/ }).waitFor();
+  await verdictOf(page).filter({ hasText: /Any 1 of 3 hosts/ }).waitFor();
   for (const [check, link, id, value] of [
     ['ha', 'Confirm HA', 'setting-policy-haEnabled', 'yes'],
     ['storage', 'Set the storage type', 'setting-storage-kind', 'ceph'],

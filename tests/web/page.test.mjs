@@ -254,8 +254,8 @@ test('a default is marked until a value is entered, and comes back with a reset'
   const bound = await openField(page, 'vm-5-vms---hostBound');
   await bound.selectOption({ label: 'Yes' });
   await keeps(page, '"hostBound":true');
-  const policy = '"failureOrder":"one-after-another","afterFailure":"rearrange","failureUnit":"fault-domain","shed":"low","searchBudget":"short"';
-  assert.ok((await saved(page)).includes(policy), await saved(page));
+  const chosen = '"failureOrder":"one-after-another","afterFailure":"rearrange","failureUnit":"fault-domain","shed":"low","searchBudget":"short"';
+  assert.ok((await saved(page)).includes(chosen), await saved(page));
   await openView(page, 'plan/policy');
   assert.equal(await page.getByRole('combobox', { name: 'Search budget' }).inputValue(), 'short', 'a field with a value is not folded');
   await unit.selectOption({ label: 'Use the default' });
