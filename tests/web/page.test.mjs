@@ -161,7 +161,7 @@ test('a link without names is the first choice, and says the same', async (t) =>
   });
   const short = page.getByLabel('The whole plan, without names');
   assert.ok(await short.isChecked());
-  await page.getByRole('dialog').getByText(/without names: \d+ characters/).waitFor();
+  await page.getByRole('dialog').getByText(/^\d+ characters/).first().waitFor();
   await page.getByRole('button', { name: 'Copy the link' }).click();
   await page.getByText('Copied.').waitFor();
   const { hash } = new URL(await page.evaluate(() => globalThis.copied));
@@ -259,8 +259,8 @@ test('a default is marked until a value is entered, and comes back with a reset'
   await openView(page, 'plan/policy');
   assert.equal(await page.getByRole('combobox', { name: 'Search budget' }).inputValue(), 'short', 'a field with a value is not folded');
   await unit.selectOption({ label: 'Use the default' });
-  assert.equal(await unit.locator('option:checked').textContent(), 'One host (default)');
   await page.waitForFunction(() => !localStorage.getItem('headroom.plan.v1').includes('failureUnit'));
+  assert.equal(await unit.locator('option:checked').textContent(), 'One host (default)');
   assert.deepEqual(problems, []);
 });
 

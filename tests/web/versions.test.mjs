@@ -164,6 +164,7 @@ test('two tabs of one plan put their changes together, and what both have change
   const context = await launchBrowser(t);
   const first = (await openPage(context, served, HOSTS)).page;
   await name(first).fill('Together');
+  await name(first).blur();
   await first.waitForFunction((key) => localStorage.getItem(key)?.includes('Together'), PLAN);
   const second = (await openPage(context, served, HOSTS)).page;
   const host = (page) => page.getByRole('group', { name: 'Host hv01' });

@@ -15,7 +15,7 @@ use crate::state::{Action, Edit, Field, Message, Shown};
 /// One input.
 #[derive(Properties, PartialEq, Clone)]
 pub struct FieldInputProps {
-    /// Which one.
+    /// The field that it edits.
     pub field: Field,
     /// Whether the label is for screen readers only, because a column header replaces it.
     pub hide_label: bool,
@@ -26,7 +26,7 @@ pub struct FieldInputProps {
     pub unavailable: Vec<Word>,
     /// The typed text, while it is invalid.
     pub typed: Option<String>,
-    /// What is wrong with it.
+    /// Its error or warning.
     pub message: Option<Message>,
     /// Counts changes of the plan that are not typed.
     pub epoch: u32,
@@ -34,7 +34,7 @@ pub struct FieldInputProps {
     pub dispatch: Callback<Action>,
 }
 
-/// An input with everything around it.
+/// An input with its label, message and help text.
 #[component]
 pub fn FieldInput(props: &FieldInputProps) -> Html {
     let words = props.field.words();
@@ -65,7 +65,7 @@ pub fn FieldInput(props: &FieldInputProps) -> Html {
     }
 }
 
-/// A text, as it is being typed.
+/// A text input that keeps the text as typed while it has the focus.
 #[component]
 fn TextInput(props: &FieldInputProps) -> Html {
     // What is being typed, and the epoch that it belongs to.
@@ -194,7 +194,7 @@ impl FieldInputProps {
         origin.map(|origin| origin.to_string()).or_else(exact)
     }
 
-    /// What the input is described by: the message first, then the help.
+    /// The value of `aria-describedby`, with the message before the help text.
     fn described_by(&self) -> Option<String> {
         let message = self.message.as_ref().map(|_| self.message_id());
         let help = (!self.field.words().help.is_empty()).then(|| self.help_id());

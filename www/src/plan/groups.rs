@@ -21,7 +21,7 @@ const FEW: usize = 12;
 /// Hosts or VMs.
 #[derive(Properties, PartialEq)]
 pub struct GroupTableProps {
-    /// Which of them.
+    /// Whether the table lists hosts or VMs.
     pub groups: Groups,
     /// The inputs.
     pub inputs: Inputs,
@@ -118,7 +118,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
             <div class="table-foot no-print">
                 <button type="button" onclick={add}>{ Icon::Add.html() }{ one }</button>
                 if found.len() > 1 {
-                    <Together {groups} rows={found} dispatch={inputs.dispatch.clone()} />
+                    <BulkEdit {groups} rows={found} dispatch={inputs.dispatch.clone()} />
                 }
                 <small class="end desktop-only">{ "Paste rows from a spreadsheet into any cell." }</small>
             </div>
@@ -204,15 +204,15 @@ fn found(plan: &Plan, groups: Groups, wanted: &str) -> Vec<usize> {
 
 /// The rows that are edited together.
 #[derive(Properties, PartialEq)]
-pub struct TogetherProps {
+pub struct BulkEditProps {
     groups: Groups,
     rows: Vec<usize>,
     dispatch: Callback<Action>,
 }
 
-/// One field of all rows that were found, in one step.
+/// Sets one field of all matching rows, as one undo step.
 #[component]
-fn Together(props: &TogetherProps) -> Html {
+fn BulkEdit(props: &BulkEditProps) -> Html {
     let groups = props.groups;
     let others = details(groups)
         .iter()

@@ -26,7 +26,7 @@ pub struct Inputs {
 }
 
 impl PartialEq for Inputs {
-    /// The same plan object, not an equal one: a plan may have thousands of rows.
+    /// Compares plans by identity, because they may have thousands of rows.
     fn eq(&self, other: &Inputs) -> bool {
         Rc::ptr_eq(&self.plan, &other.plan)
             && Rc::ptr_eq(&self.messages, &other.messages)

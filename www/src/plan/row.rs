@@ -192,8 +192,7 @@ pub fn BriefRow(props: &GroupRowProps) -> Html {
     }
 }
 
-/// Whether a row is unfolded. It is folded when another host or VM takes its place, because one above it was
-/// removed or the rows were sorted.
+/// Whether a row is unfolded. It folds when a removal or a sort puts another host or VM in its place.
 #[hook]
 fn use_open(name: &str, epoch: u32) -> UseStateHandle<bool> {
     let is_open = use_state(|| false);
@@ -215,7 +214,7 @@ fn buttons(props: &GroupRowProps, name: &str) -> Html {
         Groups::Vms => (Edit::DuplicateVm(at), Edit::RemoveVm(at)),
     };
     let to_name = |at: usize| props.groups.field(at, props.groups.columns()[0]).id();
-    // The row that is there afterwards has the focus.
+    // The focus moves to the copy, or to the row that replaces the removed one.
     let last = props.groups.len(&props.inputs.plan).saturating_sub(2);
     let edits = |edit: Edit, next: usize| {
         let (dispatch, next) = (props.inputs.dispatch.clone(), to_name(next));

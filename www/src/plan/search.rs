@@ -1,7 +1,5 @@
 //! The search over all settings, which leads to a field on any tab.
 
-use std::rc::Rc;
-
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::counted;
 use headroom::model::{PlacementRule, Plan, Pool, Service};
@@ -9,18 +7,18 @@ use headroom::settings::HasSettings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::inputs::Inputs;
 use super::layout::{Panel, details};
 use super::{Target, route_of};
 use crate::browser::page::{focus_soon, follow_arrows};
-use crate::kit::{Icon, Shared};
+use crate::kit::Icon;
 use crate::page::Page;
 use crate::state::{Action, Field, Groups, Look};
 use crate::views::routes;
 
 /// The search box of the Inventory tabs.
 pub fn search(page: Page<'_>) -> Html {
-    let plan = Shared::from(Rc::clone(page.model.plan()));
-    html! { <Search {plan} look={page.model.look.clone()} dispatch={page.dispatch.clone()} /> }
+    html! { <Search inputs={Inputs::of(page)} look={page.model.look.clone()} /> }
 }
 
 /// A setting that matches a query.
@@ -101,17 +99,20 @@ fn find(plan: &Plan, query: &str) -> Vec<Hit> {
 
 #[derive(Properties, PartialEq)]
 struct SearchProps {
-    plan: Shared<Plan>,
+    inputs: Inputs,
     look: Look,
-    dispatch: Callback<Action>,
 }
 
 #[component]
 fn Search(props: &SearchProps) -> Html {
     let query = use_state(String::new);
-    let hits = find(&props.plan, &query);
+    let hits = find(&props.inputs.plan, &query);
     let open = {
-        let (query, dispatch, look) = (query.setter(), props.dispatch.clone(), props.look.clone());
+        let (query, dispatch, look) = (
+            query.setter(),
+            props.inputs.dispatch.clone(),
+            props.look.clone(),
+        );
         Callback::from(move |target: Target| {
             query.set(String::new());
             match target {

@@ -3,7 +3,7 @@
 use super::Field;
 use crate::report::ProblemText;
 
-/// A text that was typed and is no value, with the sentence that says why.
+/// Typed text that is invalid, with the reason.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Typed {
     /// Where it was typed.
@@ -16,7 +16,7 @@ pub struct Typed {
     pub steps: (usize, usize),
 }
 
-/// A value that was taken over and may mean something else.
+/// An accepted value that is ambiguous.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Doubt {
     /// Where it was typed.
@@ -36,12 +36,12 @@ pub struct Message {
     pub text: String,
 }
 
-/// What stands beside one input.
+/// The message and the invalid text of one input.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Beside {
     field: Field,
     message: Message,
-    /// The text that stands in the input although it is no value.
+    /// The typed text, while it is invalid.
     typed: Option<String>,
 }
 
@@ -95,8 +95,7 @@ impl Messages {
         }
     }
 
-    /// Texts that are no values come first, then errors, then doubts: one sentence beside each
-    /// input is enough.
+    /// Keeps only the first message for each input. Invalid text is added first, then errors, then warnings.
     fn add(&mut self, field: Field, message: Message, typed: Option<String>) {
         let at = self.first_from(field);
         let known = self.beside.get(at);
@@ -120,7 +119,7 @@ impl Messages {
         (beside.field == field).then_some(beside)
     }
 
-    /// The text that stands in an input although it is no value.
+    /// The invalid text in an input.
     pub fn typed(&self, field: Field) -> Option<&str> {
         self.at(field)?.typed.as_deref()
     }
@@ -130,12 +129,12 @@ impl Messages {
         self.at(field).map(|beside| &beside.message)
     }
 
-    /// What stands beside the inputs of a host group, the texts that are no values included.
+    /// The messages and invalid texts of a host group.
     pub fn of_host(&self, at: usize) -> &[Beside] {
         self.range(Field::Host(at, ""), Field::Host(at + 1, ""))
     }
 
-    /// What stands beside the inputs of a VM group, the texts that are no values included.
+    /// The messages and invalid texts of a VM group.
     pub fn of_vm(&self, at: usize) -> &[Beside] {
         self.range(Field::Vm(at, ""), Field::Vm(at + 1, ""))
     }

@@ -2,7 +2,7 @@
 
 use super::open::Refusal;
 
-/// A message that stays until it is dismissed.
+/// A message at the bottom of the window.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Notice {
     /// How it looks and whether it interrupts a screen reader.
@@ -20,7 +20,7 @@ pub struct Notice {
 /// The kind of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Tone {
-    /// Good to know.
+    /// A confirmation or a hint.
     Note,
     /// Something did not work.
     Failure,
@@ -31,16 +31,16 @@ pub enum Tone {
 pub enum Offer {
     /// Forget the resumed plan and open the example.
     StartAfresh,
-    /// Undo what the message tells of.
+    /// Undo the confirmed action.
     Undo,
-    /// See what else this browser has stored.
+    /// Open the saved versions.
     Versions,
-    /// Go on with the new version of the page.
+    /// Reload into the new version of the app.
     NewVersion,
 }
 
 impl Notice {
-    /// Good to know.
+    /// A confirmation or a hint.
     pub fn note(text: impl Into<String>) -> Notice {
         Notice {
             tone: Tone::Note,
@@ -51,7 +51,7 @@ impl Notice {
         }
     }
 
-    /// A text that could not be opened; the plan is as it was.
+    /// Reports input that could not be opened.
     pub fn refused(refusal: &Refusal) -> Notice {
         Notice {
             tone: Tone::Failure,

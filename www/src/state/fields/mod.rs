@@ -21,11 +21,11 @@ use crate::report::InputPlace;
 /// The path of a field in a plan document.
 pub type Path = &'static str;
 
-/// Assigned memory of a VM; of dynamic memory what the VM needs to start.
+/// A VM's memory, which is its startup memory if it is dynamic.
 pub const VM_MEMORY: Path = "vms[].memoryMib";
-/// Where the latter stands in a document.
+/// The path of the startup memory in a plan file.
 const VM_STARTUP: Path = "vms[].dynamicMemory.startupMib";
-/// Whether the memory of a VM is dynamic: only then it has the fields below this path.
+/// Whether a VM's memory is dynamic.
 pub const IS_DYNAMIC: Path = "vms[].dynamicMemory";
 
 /// The settings of a plan that have inputs on the page.
@@ -72,16 +72,16 @@ pub struct Shown {
     pub origin: Option<Origin>,
 }
 
-/// What an input always shows, whatever the plan.
+/// The texts of an input that do not depend on the plan.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Words {
     /// The label.
     pub label: &'static str,
-    /// What there is to know before it is changed; empty: the label says it.
+    /// The help text, or empty.
     pub help: &'static str,
     /// What an empty text means.
     pub placeholder: &'static str,
-    /// The options of a choice; empty: a text.
+    /// The options of a choice. A text input has none.
     pub choices: &'static [Word],
     /// Whether the core lists it for the main form, and not only for the settings dialog.
     pub is_on_page: bool,
@@ -140,7 +140,7 @@ impl Shown {
         }
     }
 
-    /// Whether nobody entered this value.
+    /// Whether this is the default.
     pub fn is_default(&self) -> bool {
         matches!(self.origin, Some(Origin::Default { .. }))
     }
@@ -162,13 +162,13 @@ fn has_value<Of: HasSettings>(path: Path, of: Option<&Of>) -> bool {
     found.is_some_and(|(field, of)| field.entered(of) != field.entered(&Of::plain()))
 }
 
-/// The path of a row: paths from messages are texts of their own.
+/// The static path that equals a path from a worker.
 fn known<Of: HasSettings>(path: &str) -> Option<Path> {
     let mut rows = Of::fields();
     rows.find(|row| row.path == path).map(|row| row.path)
 }
 
-/// The path at which the value of an input stands in the document of this VM.
+/// The path that stores an input's value for this VM.
 fn path_in(group: &VmGroup, path: Path) -> Path {
     match path {
         VM_MEMORY if is_dynamic(group) => VM_STARTUP,
@@ -181,7 +181,7 @@ pub fn is_dynamic(group: &VmGroup) -> bool {
     matches!(group.memory, VmMemory::Dynamic { .. })
 }
 
-/// Takes over whether memory is dynamic; the amount to start with stays what it is.
+/// Switches between static and dynamic memory, and keeps the startup amount.
 fn make_dynamic(group: &mut VmGroup, is_wanted: bool) {
     group.memory = match group.memory {
         VmMemory::Static(amount) if is_wanted => VmMemory::Dynamic {
@@ -298,7 +298,7 @@ impl Field {
         shown.unwrap_or_default()
     }
 
-    /// Takes over what was typed or chosen; otherwise a sentence that says what is wrong.
+    /// Applies typed text or a chosen option. The error is a message for the user.
     pub fn write(self, plan: &mut Plan, text: &str) -> Result<(), String> {
         match self {
             Field::Name => plan.name = text.to_owned(),
@@ -326,8 +326,7 @@ impl Field {
         Ok(())
     }
 
-    /// Whether a text that was taken over may mean something else; a sentence that says how to
-    /// enter either.
+    /// A warning if accepted text is ambiguous.
     pub fn doubt(self, text: &str) -> Option<String> {
         match self {
             Field::Name | Field::Platform => None,
@@ -340,7 +339,7 @@ impl Field {
         }
     }
 
-    /// What the input always shows.
+    /// The label, help text and options.
     pub fn words(self) -> Words {
         match self {
             Field::Name => Words {
@@ -383,7 +382,7 @@ impl Field {
         })
     }
 
-    /// The `id` of the input in the page, in letters that style sheets and scripts can name.
+    /// The `id` of the input, which is valid in a CSS selector.
     pub fn id(self) -> String {
         let id = match self {
             Field::Name => "plan-name".to_owned(),
