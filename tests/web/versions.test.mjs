@@ -282,7 +282,7 @@ test('what is changed while an inventory is read stays changed', async (t) => {
   await page.keyboard.press('Control+z');
   await dialog.getByRole('button', { name: 'Import' }).click();
   await page.getByText(/Opened “vms.csv”/).waitFor();
-  await openPlan(page);
+  await openView(page, 'plan');
   assert.equal(await memory.inputValue(), '200 GiB');
   await page.locator('.notice').getByRole('button', { name: 'Undo' }).click();
   assert.equal(await memory.inputValue(), '200 GiB');
