@@ -42,11 +42,6 @@ pub fn Card(props: &CardProps) -> Html {
     }
 }
 
-/// A card with a fixed title, and controls beside it.
-pub fn section(id: &'static str, title: &'static str, actions: Html, body: Html) -> Html {
-    html! { <Card {id} {title} {actions}>{ body }</Card> }
-}
-
 /// A highlighted remark, with an optional link or button at its end.
 pub fn note(text: Html, action: Html) -> Html {
     html! { <div class="callout">{ Icon::Info.html() }<p>{ text }</p>{ action }</div> }

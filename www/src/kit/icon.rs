@@ -6,7 +6,6 @@ use yew::prelude::*;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Icon {
     Add,
-    Back,
     Chevron,
     Clusters,
     Copy,
@@ -47,7 +46,6 @@ impl Icon {
     fn path(self) -> &'static str {
         match self {
             Icon::Add => "M12 5v14M5 12h14",
-            Icon::Back => "m15 6-6 6 6 6",
             Icon::Chevron => "m9 6 6 6-6 6",
             Icon::Clusters => "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z",
             Icon::Copy => "M9 9h11v11H9zM5 15H4V4h11v1",

@@ -34,7 +34,7 @@ pub mod window;
 use yew::prelude::*;
 
 pub use answer::{Answer, answer, table};
-pub use card::{Card, empty_state, facts, note, section};
+pub use card::{Card, empty_state, facts, note};
 pub use controls::{Segment, meter, segmented};
 pub use dialog::Dialog;
 pub use file_button::FileButton;
@@ -43,7 +43,7 @@ pub use how::How;
 pub use icon::Icon;
 pub use request::{Requested, use_request};
 pub use shared::Shared;
-pub use state::{check_class, check_icon, check_state, icon, pill, status, status_pill, toned};
+pub use state::{check_class, check_icon, check_state, icon, pill, status_pill, toned};
 
 /// A callback that sends this message, whatever happened.
 pub fn sends<E, T: Clone + 'static>(to: &Callback<T>, message: T) -> Callback<E> {

@@ -28,11 +28,6 @@ pub fn toned(tone: Status, text: &str) -> Html {
     html! { <span class={classes!("status", tone.key())}>{ icon(tone) }{ text.to_owned() }</span> }
 }
 
-/// A tone with its default word.
-pub fn status(tone: Status) -> Html {
-    toned(tone, tone.label())
-}
-
 /// An icon and a text on a tinted background.
 pub fn pill(tone: Status, text: &str) -> Html {
     html! { <span class={classes!("pill", tone.key())}>{ icon(tone) }{ text.to_owned() }</span> }
