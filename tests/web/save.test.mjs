@@ -7,7 +7,7 @@ import { launchBrowser, openPage, servePage } from './harness.mjs';
 test('a plan is saved as a file while the code of all analyses is unavailable', async (t) => {
   const served = await servePage(t);
   served.refused = /^headroom_(shared|usual|views)/;
-  const { page } = await openPage(await launchBrowser(t), served);
+  const { page } = await openPage(await launchBrowser(t), served, { hash: '#/plan' });
   await page.getByLabel('Plan name').fill('Branch office');
   await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Branch office'));
   await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::Shared;
 use super::chart::Chart;
+use super::printing::use_paper;
 use table::{DataTable, Paper};
 
 /// How many characters of consecutive notes are shown before the remaining notes are folded.
@@ -154,7 +155,7 @@ pub struct DetailsProps {
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
     let is_open = use_state(|| false);
-    let is_printed = use_context::<Paper>() == Some(Paper::Printed);
+    let is_printed = use_paper() == Some(Paper::Printed);
     let ontoggle = {
         let is_open = is_open.setter();
         Callback::from(move |event: Event| {

@@ -12,6 +12,7 @@
 //! | [`Folded`] | A card that opens on demand |
 //! | [`use_request`] | A worker request with its progress |
 //! | [`how`] | The derivation of a value |
+//! | [`printing`] | Expanding reports when printing starts |
 //! | [`names`] | Shortened names |
 //! | [`shared`] | A shared immutable value |
 //! | [`window`] | A virtualized list |
@@ -26,6 +27,7 @@ mod folded;
 pub mod how;
 mod icon;
 pub mod names;
+pub mod printing;
 mod request;
 pub mod shared;
 mod state;

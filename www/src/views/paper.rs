@@ -12,6 +12,7 @@ use super::fixes::{changed_vms, check_list, comparison, failure_after, next_step
 use super::routes::{ROUTES, Route};
 use crate::browser::{listen, page};
 use crate::kit::names::without_domain;
+use crate::kit::printing::start_printing;
 use crate::kit::table::{DataTable, Paper};
 use crate::kit::{Card, Shared, sends, status_pill};
 use crate::page::Opened;
@@ -193,7 +194,10 @@ fn Sheets(props: &SheetsProps) -> Html {
     {
         let paper = paper.setter();
         use_effect_with((), move |()| {
-            let listener = listen::printing(move || paper.set(Paper::Printed));
+            let listener = listen::printing(move || {
+                paper.set(Paper::Printed);
+                start_printing();
+            });
             move || drop(listener)
         });
     }

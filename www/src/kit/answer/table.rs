@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::{Details, inside};
 use crate::kit::how::About;
+use crate::kit::printing::use_paper;
 use crate::kit::{How, Icon, Shared, toned};
 
 /// The most columns that fit on a phone.
@@ -63,7 +64,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
     let table = &*props.table;
     let page = use_state(|| 0_usize);
     let wanted = use_state(String::new);
-    let paper = use_context::<Paper>();
+    let paper = use_paper();
     let found = found(table, &wanted);
     let last_page = found.len().saturating_sub(1) / size;
     let shown_page = (*page).min(last_page);
