@@ -2,7 +2,7 @@
 
 use headroom::model::{
     CheckKind, FailureUnit, HostGroup, HostState, ImportNote, NoteResult, Plan, PlatformId,
-    StorageKind, VmGroup,
+    StorageKind, VmGroup, Witness,
 };
 use headroom::units::{DiskSpace, Memory, Percent};
 use headroom::{Check, CheckState};
@@ -91,11 +91,9 @@ fn quorum_is_settled_by_the_witness_its_location_or_two_node() {
         CheckKind::Quorum,
         "cloud",
     );
-    check_field(
-        stretched(PlatformId::HyperV2022),
-        CheckKind::Quorum,
-        "elsewhere",
-    );
+    let mut sites = stretched(PlatformId::HyperV2022);
+    sites.policy.witness = Some(Witness::FileShare);
+    check_field(sites, CheckKind::Quorum, "elsewhere");
     let mut pair = cluster(PlatformId::Proxmox, 2);
     pair.policy.two_node = Some(true);
     check_field(pair, CheckKind::Quorum, "no");
