@@ -49,7 +49,7 @@ fn every_view_has_what_it_is_about() {
         ("maintenance", "id=\"night\""),
         ("outage", "Calculating…"),
         ("growth", "id=\"frontier\""),
-        ("rules", "id=\"rules\""),
+        ("rules", "id=\"platforms\""),
         ("report", "class=\"part\""),
     ];
     for (view, expect) in views {
