@@ -42,7 +42,10 @@ test('every chart has something to read, and says it in one place', async (t) =>
   await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
   const charts = page.getByRole('application').filter({ has: page.locator('[data-row]') });
   const count = await charts.count();
-  assert.ok(count >= 9, `${count} charts`);
+  const names = await charts.evaluateAll((all) => all.map((chart) => chart.ariaLabel));
+  for (const title of ['Combinations within', 'Combinations beyond', 'Recovery by priority', 'Yearly downtime', 'Additional VMs', 'Live migration', 'Downtime', 'Maintenance timeline']) {
+    assert.ok(names.some((name) => name.startsWith(title)), title);
+  }
   for (let at = 0; at < count; at += 1) {
     const chart = charts.nth(at);
     const name = await chart.getAttribute('aria-label');

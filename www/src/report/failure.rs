@@ -225,6 +225,12 @@ impl<'a> Simulation<'a> {
                 Status::Broken,
                 counted(down, "VM stays down", "VMs stay down"),
             ),
+            // Some VMs certainly stay down, but their number depends on the order.
+            (_, false)
+                if fit == Verdict::Fails && !self.answers.simulator.admits_by_reservation =>
+            {
+                (Status::Broken, "Some VMs stay down".to_owned())
+            }
             (down, false) => (Status::Unknown, format!("{} may stay down", vms(down))),
         };
         Finding::new(tone, text)

@@ -163,11 +163,6 @@ fn yearly(year: &Year) -> Option<Estimate> {
 fn summarize(section: TextSection, has_estimate: bool, summary: &str) -> TextSection {
     let is_chart = |block: &Block| matches!(block, Block::Picture(_));
     let (mut blocks, mut folded): (Vec<_>, Vec<_>) = section.blocks.into_iter().partition(is_chart);
-    for block in &mut blocks {
-        if let Block::Picture(drawing) = block {
-            drawing.title.clear();
-        }
-    }
     let mut headline = section.headline;
     if has_estimate {
         folded.insert(0, Block::Note(std::mem::take(&mut headline)));

@@ -62,7 +62,7 @@ pub fn hosts(page: Page<'_>) -> Html {
                         { fallout.map(|fallout| explanation(&fallout.fit)).unwrap_or_default() }
                     </div>
                 </div>
-                <div class="sim-side">
+                <div key={format!("side {:?}", fallout.map(|fallout| &fallout.clause))} class="sim-side">
                     if let Some(fallout) = fallout {
                         { scheduler_panel(fallout) }
                     } else {
