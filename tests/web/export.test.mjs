@@ -138,7 +138,8 @@ const inOneLine = (pages) => pages.map(({ text }) => text).join('\n').replace(/\
 /** What is to be pressed or filled in, on paper. */
 async function controlsOnPaper(page) {
   await page.emulateMedia({ media: 'print' });
-  const controls = page.locator('button:not(.host, .losses button), summary, input, select').filter({ visible: true });
+  // The summaries of the readiness checklist are its requirements, so they are printed.
+  const controls = page.locator('button:not(.host, .losses button), summary:not(.checklist summary), input, select').filter({ visible: true });
   return controls.evaluateAll((found) => found.map((control) => control.outerHTML));
 }
 
