@@ -1,7 +1,7 @@
 // Is an inventory shown before it changes anything, and taken over as it was chosen?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, servePage, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
 import { rvtools, workbook } from './workbook.mjs';
 
 const open = (page, ...files) =>
@@ -203,6 +203,6 @@ test('an export of 20,000 VMs can be combined into one cluster', async (t) => {
   await dialog(page).getByLabel('Clusters to import').selectOption({ label: 'All clusters, combined into one' }, { timeout: 60_000 });
   await dialog(page).getByRole('button', { name: 'Import' }).click();
   await page.getByText(/Opened “export.xlsx”/).waitFor({ timeout: 60_000 });
-  await verdictOf(page).getByText(/of 500 hosts/).waitFor({ timeout: 60_000 });
+  assert.match(await page.locator('.top .summary').innerText(), /500 hosts · 19,600 VMs/);
   assert.deepEqual(problems, []);
 });

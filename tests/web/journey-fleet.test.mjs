@@ -4,13 +4,13 @@ import { test } from 'node:test';
 import { journey, launchBrowser, openPage, openView, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 import { workbook } from './workbook.mjs';
 
-const host = (name, cluster) => [name, cluster, 32, 262_144, 'VMware ESXi 8.0.2 build-22380479'];
-const vm = (name, gib, cluster, on, rule = '') => [name, 'poweredOn', 4, gib * 1024, cluster, on, rule && 'antiAffinity', rule];
+const host = (name, cluster) => [name, cluster, 16, 32, 262_144, 'VMware ESXi 8.0.2 build-22380479'];
+const vm = (name, gib, cluster, on, rule = '') => [name, 'poweredOn', 'False', 4, gib * 1024, cluster, on, rule && 'antiAffinity', rule];
 
 /** An RVTools export with one cluster for each kind of finding. */
 const EXPORT = workbook({
   vInfo: [
-    ['VM', 'Powerstate', 'CPUs', 'Memory', 'Cluster', 'Host', 'Cluster rule(s)', 'Cluster rule name(s)'],
+    ['VM', 'Powerstate', 'Template', 'CPUs', 'Memory', 'Cluster', 'Host', 'Cluster rule(s)', 'Cluster rule name(s)'],
     vm('erp-1', 160, 'Full', 'full-1'),
     vm('erp-2', 160, 'Full', 'full-2'),
     vm('oracle', 32, 'No HA', 'noha-1'),
@@ -20,11 +20,18 @@ const EXPORT = workbook({
     vm('kiosk', 8, 'Branch', 'branch-1'),
   ],
   vHost: [
-    ['Host', 'Cluster', '# Cores', '# Memory', 'ESX Version'],
+    ['Host', 'Cluster', 'Cores per CPU', '# Cores', '# Memory', 'ESX Version'],
     ...Object.entries({ full: 'Full', noha: 'No HA', rules: 'Rules', good: 'Good' }).flatMap(([name, cluster]) => [host(`${name}-1`, cluster), host(`${name}-2`, cluster)]),
     host('branch-1', 'Branch'),
   ],
-  vCluster: [['Name', 'HA enabled'], ...['Full', 'No HA', 'Rules', 'Good', 'Branch'].map((name) => [name, name === 'No HA' ? 'False' : 'True'])],
+  vCluster: [
+    ['Name', 'NumHosts', 'HA enabled', 'Failover Level'],
+    ['Full', 2, 'True', 1],
+    ['No HA', 2, 'False', 1],
+    ['Rules', 2, 'True', 1],
+    ['Good', 2, 'True', 1],
+    ['Branch', 1, 'False', 1],
+  ],
 });
 
 test('an export shows the clusters at risk, each with a next step, within 2 steps', async (t) => {
@@ -40,7 +47,7 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
   const expected = [
     ['Full', 'Not safe', ['Capacity'], /^Add one 256 GiB host/],
     ['No HA', 'Not safe', ['HA'], /^Turn on HA/],
-    ['Rules', 'Unconfirmed', ['Rules'], /rules/],
+    ['Rules', 'Unconfirmed', ['Rules'], /^Import /],
     ['Good', 'Safe', [], /^Capacity for \d+ more VMs/],
     ['Branch', 'Standalone', ['Capacity'], /^Review this host/],
   ];
