@@ -10,7 +10,7 @@ use headroom::report::hosts::load;
 use headroom::report::predicted;
 use headroom::report::words::exact_memory;
 use headroom::scheduler::{Evidence, PredictionKind};
-use headroom::survival::{FailureOutcome, VmOutcome};
+use headroom::survival::{FailureOutcome, Verdict, VmOutcome};
 use headroom::units::{Memory, Percent, count};
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +22,8 @@ use crate::kit::names::without_domain;
 
 const ANY_ORDER: &str =
     "The VMs restart in any order. The chart shows one possible choice of hosts.";
+const UNKNOWN_HOSTS: &str =
+    "The choice of hosts cannot be predicted, so the chart repeats the plan that fits.";
 const BY_RESERVATION: &str =
     "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
 
@@ -262,6 +264,19 @@ fn scheduler<'a>(simulation: &Simulation<'a>, outcome: &FailureOutcome) -> (Rest
         return (restarts, simulation.loads_without_restarts(outcome));
     }
     let prediction = simulation.prediction(&outcome.failed);
+    let is_arbitrary = prediction.kind == PredictionKind::Example && prediction.succeeds();
+    if is_arbitrary
+        && answers.simulator.admits_by_reservation
+        && outcome.verdict == Verdict::Survives
+    {
+        // The example goes by reservations alone, so it may stack VMs on one host for no real reason.
+        let restarts = Restarts {
+            finding: simulation.scheduled(outcome.standing, outcome.verdict, Some(&prediction)),
+            detail: format!("{UNKNOWN_HOSTS} {BY_RESERVATION}"),
+            table: None,
+        };
+        return (restarts, simulation.fitting_loads(outcome));
+    }
     let text = predicted::predicted(answers, &prediction);
     let table = text.as_ref().map(|_| {
         Shared::new(short_names::table(
@@ -276,11 +291,7 @@ fn scheduler<'a>(simulation: &Simulation<'a>, outcome: &FailureOutcome) -> (Rest
     let is_guaranteed = answers.restart.evidence == Evidence::Guarantee
         && !simulation.levels.is_empty()
         && !simulation.is_beyond_target(&outcome.failed);
-    if is_guaranteed
-        && table.is_some()
-        && prediction.kind == PredictionKind::Example
-        && prediction.succeeds()
-    {
+    if is_guaranteed && table.is_some() && is_arbitrary {
         detail = ANY_ORDER.to_owned();
     }
     if answers.simulator.admits_by_reservation {
