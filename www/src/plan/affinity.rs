@@ -18,7 +18,7 @@ use crate::state::rules::{self, Rule, RuleId};
 use crate::state::{Action, Edit, Field, Path, rule_inputs};
 
 /// The rules that are listed before the user asks for more.
-const PAGE: usize = 20;
+const PAGE: usize = 10;
 /// The VMs that a closed rule names, and the matches that are offered for an open one.
 const MAX_NAMED: usize = 8;
 /// The VMs that an open rule lists. Its search finds the others.
@@ -108,7 +108,7 @@ fn show_more(limit: &UseStateHandle<usize>, total: usize) -> Html {
     html! {
         if rest > 0 {
             <p class="row-buttons">
-                <button type="button" onclick={move |_| limit.set(*limit + 5 * PAGE)}>
+                <button type="button" onclick={move |_| limit.set(*limit + 10 * PAGE)}>
                     { format!("Show more ({})", count(rest as u64)) }
                 </button>
             </p>
@@ -310,8 +310,8 @@ fn HostRules(props: &RulesProps) -> Html {
     let row = |((path, hosts), vms): (&(Path, &[String]), &Vec<usize>)| {
         let hosts = without_domain(plan, &list(hosts.iter(), 6));
         let demand = match *path {
-            POSSIBLE => format!("Must run on {hosts}"),
-            PREFERRED => format!("Should run on {hosts}"),
+            POSSIBLE => format!("May run only on {hosts}"),
+            PREFERRED => format!("Prefers {hosts}"),
             _ => "Cannot leave the current host".to_owned(),
         };
         let chip = |at: &usize| {
