@@ -123,6 +123,9 @@ async function printed(page, report) {
   await page.getByRole('button', { name: 'Print or save as PDF' }).waitFor();
   // Everything is worked out before anybody prints it.
   await settled(page);
+  await page.evaluate(() => { globalThis.isPrinted = false; globalThis.print = () => { globalThis.isPrinted = true; }; });
+  await page.getByRole('button', { name: 'Print or save as PDF' }).click();
+  await page.waitForFunction(() => globalThis.isPrinted);
   const pdf = await getDocumentProxy(new Uint8Array(await page.pdf({ format: 'A4' })));
   const numbers = Array.from({ length: pdf.numPages }, (_, at) => at + 1);
   return Promise.all(numbers.map(async (number) => {

@@ -207,7 +207,7 @@ mod tests {
         for (plan, title) in [
             (misplaced, "Move 1 VM"),
             (full, "Add one 64 GiB host"),
-            (without_ha, "Add one 64 GiB host, turn on HA"),
+            (without_ha, "Turn on HA, add one 64 GiB host"),
             (pair, "Add a quorum device"),
         ] {
             let fixes = at_once(FindFixes, &plan);
@@ -231,7 +231,7 @@ mod tests {
             ..ImportNote::read(CheckKind::Rules)
         });
         let best = &at_once(FindFixes, &plan).options[0];
-        assert_eq!(best.change.title, "Import the cluster again");
+        assert_eq!(best.change.title, "Import the missing placement rules");
         assert_eq!(best.plan, None);
     }
 

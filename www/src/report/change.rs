@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use headroom::base::words::{capitalised, counted, list, vms};
 use headroom::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom::model::{HostGroup, HostState, Plan, VmGroup, Witness, member_name};
+use headroom::model::{CheckKind, HostGroup, HostState, Plan, VmGroup, Witness, member_name};
 use headroom::readiness::Level;
 use headroom::report::advice::nominal_memory;
 use headroom::report::blocks::Table;
@@ -24,6 +24,7 @@ const MAX_LINES: usize = 4;
 const MAX_ACTIONS: usize = 3;
 /// The most names in a line.
 const MAX_NAMES: usize = 3;
+const TURN_ON_HA: &str = "turn on HA";
 /// Fields of hosts and VMs that identify them or have a description of their own.
 const DESCRIBED_FIELDS: [&str; 8] = [
     "hosts[].name",
@@ -148,6 +149,10 @@ fn shared_vms<'a>(today: &'a Plan, proposed: &'a Plan) -> Vec<Vm<'a>> {
 }
 
 fn title(mut actions: Vec<String>) -> String {
+    // Nothing else helps while HA is off.
+    if let Some(at) = actions.iter().position(|action| action == TURN_ON_HA) {
+        actions[..=at].rotate_right(1);
+    }
     if actions.len() > MAX_ACTIONS {
         let more = actions.split_off(MAX_ACTIONS - 1).len() as u64;
         actions.push(format!("and {}", counted(more, "change", "more changes")));
@@ -287,7 +292,7 @@ impl Parts<'_> {
             let value = |plan| field.phrase(field.in_force(plan, plan).value);
             let [before, after] = self.plans.map(value);
             if field.path == "policy.haEnabled" && proposed.policy.ha_enabled == Some(true) {
-                self.action("turn on HA".to_owned());
+                self.action(TURN_ON_HA.to_owned());
                 self.line("HA for the cluster", "Off → on");
             } else {
                 self.action(setting_action(field, proposed));
@@ -302,7 +307,13 @@ impl Parts<'_> {
             }
         }
         if today.import_notes != proposed.import_notes && self.actions.is_empty() {
-            self.action("import the cluster again".to_owned());
+            let notes = today.import_notes.iter();
+            let mut resolved = notes.filter(|note| !proposed.import_notes.contains(note));
+            self.action(if resolved.all(|note| note.check == CheckKind::Rules) {
+                "import the missing placement rules".to_owned()
+            } else {
+                "import a complete, current export".to_owned()
+            });
         }
     }
 
@@ -340,7 +351,7 @@ impl Parts<'_> {
                     continue;
                 }
                 self.action(match field.path {
-                    "vms[].highlyAvailable" => "turn on HA".to_owned(),
+                    "vms[].highlyAvailable" => TURN_ON_HA.to_owned(),
                     _ => format!("change the {}", in_sentence(field.label)),
                 });
                 let value = value.map_or("not set".to_owned(), |value| field.phrase(value));
@@ -500,7 +511,7 @@ pub mod tests {
         proposed.policy.ha_enabled = Some(true);
         proposed.policy.witness = Some(Witness::QuorumDevice);
         let change = Change::between(&today, &proposed);
-        assert_eq!(change.title, "Add a quorum device, turn on HA");
+        assert_eq!(change.title, "Turn on HA, add a quorum device");
     }
 
     #[test]

@@ -165,10 +165,26 @@ fn risks(page: Page<'_>, answers: &Answered) -> Html {
 fn toolbar(page: Page<'_>) -> Html {
     html! {
         <div class="inline no-print">
-            <button type="button" class="primary" onclick={|_: MouseEvent| page::print()}>{ "Print or save as PDF" }</button>
+            <PrintButton />
             <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
         </div>
     }
+}
+
+/// Prints once the tables have been expanded.
+#[component]
+fn PrintButton() -> Html {
+    let clicks = use_state(|| 0_u32);
+    use_effect_with(*clicks, |clicks| {
+        if *clicks > 0 {
+            page::print();
+        }
+    });
+    let onclick = Callback::from(move |_: MouseEvent| {
+        start_printing();
+        clicks.set(*clicks + 1);
+    });
+    html! { <button type="button" class="primary" {onclick}>{ "Print or save as PDF" }</button> }
 }
 
 fn letterhead(page: Page<'_>) -> Html {

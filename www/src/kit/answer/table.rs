@@ -131,8 +131,10 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                 </table>
             </div>
             if paper == Some(Paper::Preview) && table.rows.len() > FIRST {
-                <p class="soft no-print">
-                    { format!("Showing the first {FIRST} of {} rows. All rows are printed.", count(table.rows.len() as u64)) }
+                // This stays on paper if the browser prints before the table has been expanded.
+                <p class="soft">
+                    { format!("Showing the first {FIRST} of {} rows.", count(table.rows.len() as u64)) }
+                    <span class="no-print">{ " All rows are printed." }</span>
                 </p>
             }
             if is_paged {
