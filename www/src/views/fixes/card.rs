@@ -61,7 +61,7 @@ struct FixCardProps {
 #[component]
 fn FixCard(props: &FixCardProps) -> Html {
     let search = use_fixes();
-    let is_empty = search.is_done && search.fixes.iter().all(|fixes| fixes.options.is_empty());
+    let is_empty = search.fixes.iter().all(|fixes| fixes.options.is_empty());
     let (title, subtitle) = heading(props.status, search.fixes.as_deref());
     html! {
         <Card {title} {subtitle} id="fixes" class="fix-card">
@@ -69,11 +69,14 @@ fn FixCard(props: &FixCardProps) -> Html {
             <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
                 { for search.fixes.iter().map(|fixes| found(props, fixes)) }
                 { search.state() }
-                { for props.outlook.iter().filter(|_| is_empty).map(|text| html! { <p class="fix-note">{ text }</p> }) }
-                <details class="what-if-details no-print" open={is_empty}>
-                    <summary>{ "What if I add hosts or VMs?" }</summary>
-                    { props.children.clone() }
-                </details>
+                // A new result would close the controls, so they wait for the last one.
+                if search.is_done {
+                    { for props.outlook.iter().filter(|_| is_empty).map(|text| html! { <p class="fix-note">{ text }</p> }) }
+                    <details class="what-if-details no-print" open={is_empty}>
+                        <summary>{ "What if I add hosts or VMs?" }</summary>
+                        { props.children.clone() }
+                    </details>
+                }
             </div>
         </Card>
     }
