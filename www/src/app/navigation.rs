@@ -6,36 +6,28 @@ use yew::prelude::*;
 use crate::browser::page::follow_arrows;
 use crate::kit::{Icon, stop};
 use crate::page::Page;
-use crate::views::routes::{self, Route, Section};
+use crate::views::routes::{self, Entry, Route, Section};
 use crate::views::{problems, proposal_banner};
 
 /// The entries of a first visit, by the key of their view.
-const TASKS: [(&str, &str, Icon); 4] = [
-    ("start", "Start", Icon::Home),
-    ("new", "Check", Icon::Shield),
-    ("calculator", "Migration", Icon::Migrate),
-    ("size", "Sizing", Icon::Servers),
+const TASKS: [(&str, Entry); 4] = [
+    ("start", ("Start", "", Icon::Home)),
+    ("new", ("Check", "Can I lose a host?", Icon::Shield)),
+    (
+        "calculator",
+        ("Migration", "How long is a VM down?", Icon::Migrate),
+    ),
+    ("size", ("Sizing", "How many hosts to buy?", Icon::Servers)),
 ];
 
 /// The sidebar.
 pub fn sidebar(page: Page<'_>) -> Html {
     let current = routes::current(page.model);
     let of_section = |section: Section| {
-        let (name, question, icon) = section.entry();
         let key = section.routes().next().map_or("", |route| route.key);
-        let label = html! {
-            <>{ icon.html() }<span><span>{ name }</span>if !question.is_empty() { <small>{ question }</small> }</span></>
-        };
-        link(page, key, current.section == section, label)
+        link(page, key, current.section == section, section.entry())
     };
-    let task = |(key, name, icon): (&'static str, &'static str, Icon)| {
-        link(
-            page,
-            key,
-            current.key == key,
-            html! { <>{ icon.html() }<span><span>{ name }</span></span></> },
-        )
-    };
+    let task = |(key, entry)| link(page, key, current.key == key, entry);
     let has_cluster = page.model.has_cluster();
     html! {
         <aside class="side" aria-label="Headroom">
@@ -61,9 +53,13 @@ pub fn sidebar(page: Page<'_>) -> Html {
     }
 }
 
-fn link(page: Page<'_>, key: &'static str, is_current: bool, label: Html) -> Html {
+fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: Entry) -> Html {
+    let (name, question, icon) = entry;
     html! {
-        <a href={format!("#/{key}")} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>{ label }</a>
+        <a href={format!("#/{key}")} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>
+            { icon.html() }
+            <span><span>{ name }</span>if !question.is_empty() { <small>{ question }</small> }</span>
+        </a>
     }
 }
 

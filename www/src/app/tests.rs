@@ -64,7 +64,7 @@ fn check_view(view: &'static str, expect: &str) {
         start: Rc::new(start(view)),
     });
     assert!(page.contains(expect), "{view}: {page}");
-    let selected = format!("id=\"tab-{view}\" href=\"#/{view}\" aria-selected=\"true\"");
+    let selected = format!("is-{}\"", view.replace('/', "-"));
     assert!(page.contains(&selected), "{view}: {page}");
 }
 

@@ -13,6 +13,9 @@ use crate::page::Page;
 use crate::plan;
 use crate::state::Model;
 
+/// A name, the question that its views answer, and an icon.
+pub type Entry = (&'static str, &'static str, Icon);
+
 /// A group of views with a common heading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Section {
@@ -38,8 +41,8 @@ impl Section {
         Section::Inventory,
     ];
 
-    /// The name, the question that the section answers, and the icon.
-    pub fn entry(self) -> (&'static str, &'static str, Icon) {
+    /// The section's entry in the sidebar.
+    pub fn entry(self) -> Entry {
         match self {
             Section::Start => ("Start", "", Icon::Home),
             Section::Fleet => ("All clusters", "", Icon::Clusters),

@@ -5,12 +5,14 @@ use super::*;
 #[test]
 fn the_first_view_is_drawn_without_a_browser() {
     let page = first_view();
-    // The strip names the placement below its short headline.
-    assert!(
-        page.contains("Any 1 of 12 hosts can fail.</strong>"),
-        "{page}"
-    );
-    assert!(page.contains("With the proposed placement."), "{page}");
+    for task in [
+        "Check my cluster",
+        "Estimate migration downtime",
+        "Size a new cluster",
+    ] {
+        assert!(page.contains(task), "{task}: {page}");
+    }
+    assert!(!page.contains("class=\"verdict"), "{page}");
 }
 
 #[test]
@@ -67,7 +69,7 @@ fn every_dialog_says_what_it_is_for_and_can_be_left() {
 
 #[test]
 fn views_name_their_subject() {
-    check_view("", "more VMs</p>");
+    check_view("overview", "of N+1 memory is in use");
     check_view("failures", "in 3 of 66 scenarios");
     check_view("checks", "If hv10 and hv11 fail");
     check_view("placement", "Adopt this placement");
