@@ -285,6 +285,41 @@ fn only_entries_of_the_same_kind_complete_a_page() {
 }
 
 #[test]
+fn a_trimmed_cluster_sheet_with_the_ha_state_is_never_safe() {
+    let vms = "VM,Powerstate,CPUs,Memory,Cluster,Host\nweb,poweredOn,2,4096,Prod,h1\n";
+    let hosts =
+        "Host,Cluster,# Cores,# Memory\nh1,Prod,32,262144\nh2,Prod,32,262144\nh3,Prod,32,262144\n";
+    for cluster in [
+        "Name,HA enabled\nProd,False\n",
+        "Name,NumHosts,HA enabled\nProd,3,False\n",
+    ] {
+        let sheets =
+            [("vInfo", vms), ("vHost", hosts), ("vCluster", cluster)].map(|(name, text)| {
+                let (mut sheet, _) = csv::read(text).unwrap();
+                sheet.name = name.to_owned();
+                sheet.is_unread = name == "vCluster";
+                sheet
+            });
+        let file = File {
+            name: "trimmed.xlsx".to_owned(),
+            content: Content::Sheets(sheets.into()),
+        };
+        let each = each_in(vec![file]).unwrap();
+        let plan = &each.clusters[0].opened.as_ref().unwrap().plan;
+        assert_eq!(
+            results(plan, CheckKind::Ha),
+            [NoteResult::Unread],
+            "{cluster}"
+        );
+        assert_eq!(
+            summary(plan).status,
+            SummaryStatus::Unconfirmed,
+            "{cluster}"
+        );
+    }
+}
+
+#[test]
 fn the_sheets_of_nutanix_collector_are_joined() {
     let summary =
         "VM Name,Power State,vCPUs,Memory (MiB),Cluster Name\nshop,poweredOn,6,12288,North\n";
