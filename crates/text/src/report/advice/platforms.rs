@@ -217,14 +217,18 @@ impl There {
         } else {
             self.name().to_owned()
         };
+        let summary = &self.text.summary;
         let status = match self.status {
-            Status::Ok if !self.lost(here).is_empty() => Status::Tight,
-            status => status,
+            Status::Ok if !self.lost(here).is_empty() => {
+                Cell::toned("Safe, but loses features", Status::Tight)
+            }
+            Status::Broken => Cell::toned(Status::Broken.label(), Status::Broken),
+            tone => Cell::toned(summary.label.as_str(), tone),
         };
         Row {
             cells: vec![
                 name.into(),
-                Cell::toned(status.label(), status),
+                status,
                 self.text.headline.clone().into(),
                 self.headroom.clone().into(),
                 self.migration.clone().into(),
