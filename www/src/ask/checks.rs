@@ -9,8 +9,8 @@ use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
 use headroom::report::{Loss, rules, services};
 use headroom::rules::{Agreement, Compared};
-use headroom::survival::QuorumAndStorage;
 use headroom::survival::storage::Pool;
+use headroom::survival::{QuorumAndStorage, Verdict};
 use headroom::units::DiskSpace;
 use headroom::validate;
 use serde::{Deserialize, Serialize};
@@ -177,7 +177,7 @@ pub struct CompareRules;
 pub struct RuleComparison {
     /// The result for the rules of the plan's platform, in a few words.
     pub title: String,
-    /// The proved result, and which of the shown rules agree with it.
+    /// The proved result.
     pub headline: String,
     /// The rules of the plan's platform.
     pub own: Shared<Table>,
@@ -215,10 +215,29 @@ fn rules_title(own: &[Compared]) -> String {
         counted(number(worst), "rule", "rules"),
         rules::judgement(worst).0,
     );
+    let is_target_met =
+        |one: &Compared| one.proved == Verdict::Survives && one.stranding_order.is_none();
+    let scope = if worst == Agreement::YesThoughNo && own.iter().all(is_target_met) {
+        "beyond the target"
+    } else {
+        "here"
+    };
     format!(
-        "{rules} of this platform {} {word} here",
+        "{rules} of this platform {} {word} {scope}",
         are(number(worst))
     )
+}
+
+/// A headline without its counts of rules, which the title and the table already show.
+fn without_counts(headline: &str) -> String {
+    let is_count = |sentence: &str| {
+        sentence.starts_with("No rule")
+            || sentence.starts_with(|first: char| first.is_ascii_digit())
+    };
+    let kept: String = (headline.split_inclusive(". "))
+        .filter(|sentence| !is_count(sentence))
+        .collect();
+    kept.trim_end().to_owned()
 }
 
 impl Ask for CompareRules {
@@ -242,7 +261,11 @@ impl Ask for CompareRules {
         };
         Some(RuleComparison {
             title: rules_title(&own),
-            headline: rules::headline(answers, if own.is_empty() { all } else { &own }),
+            headline: if own.is_empty() {
+                rules::headline(answers, all)
+            } else {
+                without_counts(&rules::headline(answers, &own))
+            },
             own: table(&own),
             others: table(&others),
             by_failures: rules::by_failures(answers, all).map(Shared::new),

@@ -147,7 +147,7 @@ fn yearly(year: &Year) -> Option<Estimate> {
         let (_, result) = year.methods.iter().find(|(other, _)| *other == method)?;
         let result = result.as_ref().ok()?;
         let explanation = format!(
-            "Includes guest patches and crashes. With {name} migration, the hosts cause {}.",
+            "Includes guest patches and crashes. The hosts cause {} of this with {name} migration.",
             rounded_time(result.cluster.likely)
         );
         Some(Estimate::new(

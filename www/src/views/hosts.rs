@@ -38,8 +38,15 @@ pub fn hosts(page: Page<'_>) -> Html {
     // VMs can be moved only while the bars show the plan itself.
     let can_move = page.model.age() == Age::Current && !has_failed;
     let plan = can_move.then(|| Shared(page.model.plan().clone()));
+    let is_proposed = match answers.offer {
+        PlacementOffer::Adopt => true,
+        PlacementOffer::Compare => page.model.is_planned,
+        PlacementOffer::Nothing => false,
+    };
     let title = if fallout.is_some() {
         "What would fit"
+    } else if is_proposed {
+        "Memory in the proposed placement"
     } else {
         "Memory now"
     };

@@ -78,8 +78,9 @@ pub fn PairMatrix(props: &MatrixProps) -> Html {
             Some(problem) => html! { <p>{ problem }</p> },
             None => html! {
                 <div class="losses">
-                    <Picture matrix={matrix.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()} />
-                    { worst_cases(matrix, &props.dispatch) }
+                    <Picture matrix={matrix.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()}
+                        are_pairs_beyond_target={props.are_pairs_beyond_target} />
+                    { worst_cases(matrix, props) }
                 </div>
             },
         },
@@ -106,8 +107,9 @@ pub fn PairMatrix(props: &MatrixProps) -> Html {
     }
 }
 
-fn worst_cases(matrix: &Matrix, dispatch: &Callback<Action>) -> Html {
-    let alike = short_names(matrix);
+/// The worst failures. Those within the target come first.
+fn worst_cases(matrix: &Matrix, props: &MatrixProps) -> Html {
+    let (alike, dispatch) = (short_names(matrix), &props.dispatch);
     let item = |(one, other): (usize, usize)| {
         let loss = matrix.loss(one, other)?;
         let names = html! { names(matrix, alike, one, other) };
@@ -115,7 +117,10 @@ fn worst_cases(matrix: &Matrix, dispatch: &Callback<Action>) -> Html {
             <li>{ failure_link(dispatch, &numbers(matrix, one, other), names) }<small>{ capitalised(&loss.sentence) }</small></li>
         })
     };
-    let worst = matrix.worst(MAX_LISTED);
+    let (mut worst, beyond): (Vec<_>, Vec<_>) = (matrix.worst(usize::MAX).into_iter())
+        .partition(|(one, other)| one == other || !props.are_pairs_beyond_target);
+    worst.extend(beyond);
+    worst.truncate(MAX_LISTED);
     let all_pass = matrix
         .rows
         .iter()
@@ -193,6 +198,7 @@ struct PictureProps {
     matrix: Shared<Matrix>,
     failed: Vec<u32>,
     dispatch: Callback<Action>,
+    are_pairs_beyond_target: bool,
 }
 
 /// The matrix with a cursor, which the pointer and the arrow keys move.
@@ -269,9 +275,22 @@ fn Picture(props: &PictureProps) -> Html {
             .flatten()
             .any(|loss| loss.status == status)
     };
+    // Without the marks in its cells, a large matrix needs the full contrast.
+    let fades_pairs = props.are_pairs_beyond_target && size <= MAX_LABELS;
+    let is_short = |(name, _): &(String, u32)| alike.rest(name).len() <= 2;
+    let frame = classes!(
+        "matrix-frame",
+        (size <= 6).then_some("is-small"),
+        fades_pairs.then_some("fades-pairs"),
+        matrix
+            .hosts
+            .iter()
+            .all(is_short)
+            .then_some("has-short-names"),
+    );
     html! {
         <div>
-            <div class={classes!("matrix-frame", (size <= 6).then_some("is-small"))}>
+            <div class={frame}>
                 { labels("matrix-columns") }
                 { labels("matrix-rows") }
                 <svg ref={place} class="matrix" viewBox={format!("0 0 {size} {size}")} tabindex="0" role="application"
@@ -290,6 +309,7 @@ fn Picture(props: &PictureProps) -> Html {
                     <li class="is-survived">{ "Survived" }</li>
                     if has(Status::Unknown) { <li class="is-undecided">{ "Undecided" }</li> }
                     <li class="is-over">{ "Fails" }</li>
+                    if fades_pairs && has(Status::Broken) { <li class="is-beyond">{ "Fails beyond the target" }</li> }
                     if !matrix.places.is_empty() { <li class="is-domain">{ "Fault domain or site" }</li> }
                 </ul>
             </div>
@@ -325,16 +345,21 @@ fn Cells(props: &CellsProps) -> Html {
                 .is_some_and(|loss| loss.status == status)
         }
     };
+    let single_fails = |row, column| row == column && is(Status::Broken)(row, column);
+    let pair_fails = |row, column| row != column && is(Status::Broken)(row, column);
     const SQUARE: &str = "m.06 .06h.88v.88h-.88z";
+    const CROSS: &str = "m.38 .38 .24 .24m0-.24-.24 .24";
     html! {
         <g>
             { path("matrix-survived", &is(Status::Ok), SQUARE) }
             { path("matrix-undecided", &is(Status::Unknown), SQUARE) }
-            { path("matrix-failed", &is(Status::Broken), SQUARE) }
+            { path("matrix-failed", &single_fails, SQUARE) }
+            { path("matrix-failed is-pair", &pair_fails, SQUARE) }
             { path("matrix-single", &|row, column| row == column, SQUARE) }
             if size <= MAX_LABELS {
                 { path("matrix-check", &is(Status::Ok), "m.36 .51 .1 .1 .18-.2") }
-                { path("matrix-cross", &is(Status::Broken), "m.38 .38 .24 .24m0-.24-.24 .24") }
+                { path("matrix-cross", &single_fails, CROSS) }
+                { path("matrix-cross is-pair", &pair_fails, CROSS) }
             }
         </g>
     }

@@ -13,7 +13,7 @@ use crate::kit::answer::blocks;
 use crate::kit::names::without_domain;
 use crate::kit::{Card, How, check_class, check_state, sends};
 use crate::plan::settles;
-use crate::report::Answered;
+use crate::report::{Answered, PlacementOffer};
 use crate::state::{Action, Edit, Field};
 
 pub use rules::vendor_rules;
@@ -29,7 +29,10 @@ pub fn all_checks(page: Page<'_>) -> Html {
         <>
             <section class="card all-checks" aria-label="Checks">
                 <h2 class="big">{ title(summary) }</h2>
-                <p class="soft">{ without_domain(page.model.answered_plan(), &answers.basis) }</p>
+                // The capacity check itself states that it uses the proposed placement.
+                if answers.offer != PlacementOffer::Adopt {
+                    <p class="soft">{ without_domain(page.model.answered_plan(), &answers.basis) }</p>
+                }
                 <ul>{ for summary.checks.iter().map(|check| row(page, answers, check)) }</ul>
             </section>
             { evidence(page, answers) }

@@ -55,11 +55,13 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
         }
     };
     let shown = scenarios.list.len().min(MAX_ROWS) as u64;
+    // The previous list can belong to the other placement.
+    let stale = reply.is_working.then_some("is-stale");
     html! {
         <>
             <h3>{ format!("Failure of {}", scenarios.size) }{ " " }if scenarios.is_beyond_target { { beyond_target() } }</h3>
-            <p class="sim-finding">{ summary(scenarios) }</p>
-            <table class="sim-table">
+            <p class={classes!("sim-finding", stale)}>{ summary(scenarios) }</p>
+            <table class={classes!("sim-table", stale)}>
                 <thead>
                     <tr><th scope="col">{ "Failure" }</th><th scope="col">{ "What would fit" }</th><th scope="col">{ "What the scheduler would do" }</th></tr>
                 </thead>
@@ -67,6 +69,8 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
             </table>
             if shown < scenarios.total {
                 <p class="caption">{ format!("The table lists {shown} of {} failures, the most demanding first.", count(scenarios.total)) }</p>
+            } else if shown > 1 {
+                <p class="caption">{ "The most demanding failures come first." }</p>
             }
             { reply.state() }
         </>

@@ -24,6 +24,11 @@ pub fn growth(page: Page<'_>) -> Html {
         return without_hosts(page);
     };
     let plan = page.model.plan();
+    let hosts_basis = if answers.verdict.summary.status == SummaryStatus::NotSafe {
+        "Assumes that VMs are rebalanced. It does not describe the cluster as it is now."
+    } else {
+        ANY_PLACEMENT
+    };
     let advice = html! {
         <>
             <Topic topic="next" title="Next steps" on_demand=true
@@ -44,7 +49,7 @@ pub fn growth(page: Page<'_>) -> Html {
                 if plan.growth_per_month.is_some() {
                     <Topic topic="growth" title="Capacity forecast" subtitle={ANY_PLACEMENT} part={Part::Lead} />
                 }
-                <Topic topic="hosts" title="Hosts to buy" subtitle={ANY_PLACEMENT} part={Part::Lead} actions={sizing_link(page)} />
+                <Topic topic="hosts" title="Hosts to buy" subtitle={hosts_basis} part={Part::Lead} actions={sizing_link(page)} />
                 { applying(page, advice) }
             </div>
         </div>

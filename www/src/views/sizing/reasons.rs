@@ -28,7 +28,7 @@ pub fn cards(columns: &[Column<'_>]) -> Html {
             if counts.is_empty() {
                 <Card title="Why is there no result?">{ for columns.iter().map(|column| platform(column, axis)) }</Card>
             } else {
-                <Card title="What sets the host count?" subtitle="The hosts that each resource needs, including those that may fail." actions={legend}>
+                <Card title="What sets the host count?" subtitle="Hosts per resource, including spares. Memory includes VM overhead." actions={legend}>
                     { axis.labels() }
                     { for columns.iter().map(|column| platform(column, axis)) }
                 </Card>
@@ -106,7 +106,9 @@ fn bar(minimum: &Minimum, design: &HostCount, axis: Axis) -> Html {
 
 fn details(counts: &[(&'static str, &HostCount)]) -> Html {
     let row = |(name, one): &(&'static str, &HostCount)| {
-        html! { <tr><th scope="row">{ *name }</th>{ for one.details.iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+        let cell =
+            |(head, text): (&'static str, &String)| html! { <td data-head={head}>{ text }</td> };
+        html! { <tr><th scope="row">{ *name }</th>{ for DETAILS.into_iter().zip(&one.details).map(cell) }</tr> }
     };
     let mut assumptions: Vec<&String> = Vec::new();
     for assumption in counts.iter().flat_map(|(_, one)| &one.assumptions) {
@@ -115,8 +117,8 @@ fn details(counts: &[(&'static str, &HostCount)]) -> Html {
         }
     }
     html! {
-        <Card title="Details and assumptions" class="sizing-details">
-            <div class="table" role="region" aria-label="Details by platform" tabindex="0">
+        <Card title="Details and assumptions" class="sizing-details data-table">
+            <div class="table wide" role="region" aria-label="Details by platform" tabindex="0">
                 <table>
                     <thead><tr><th scope="col">{ "Platform" }</th>{ for DETAILS.map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
                     <tbody>{ for counts.iter().map(row) }</tbody>
