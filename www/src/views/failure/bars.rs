@@ -205,7 +205,7 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
     let entries = [
         (
             "is-running",
-            any(|bar| bar.state == BarState::Serving).then(|| "Running now".to_owned()),
+            any(|bar| bar.state == BarState::Serving).then(|| "Running".to_owned()),
         ),
         (
             "is-restarted",

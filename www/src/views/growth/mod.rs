@@ -25,7 +25,7 @@ pub fn growth(page: Page<'_>) -> Html {
     };
     let plan = page.model.plan();
     let hosts_basis = if answers.verdict.summary.status == SummaryStatus::NotSafe {
-        "Assumes that VMs are rebalanced. It does not describe the cluster as it is now."
+        "Applies after VMs are rebalanced, not to the cluster as it is now."
     } else {
         ANY_PLACEMENT
     };
