@@ -29,7 +29,7 @@ async function download(page, name) {
 
 test('the table is filtered, searched, sorted, compared with an earlier export and saved', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/clusters' });
-  assert.deepEqual(await viewOf(page, 'clusters').getByRole('button').allInnerTexts(), ['Import an export']);
+  assert.deepEqual(await viewOf(page, 'clusters').getByRole('button').allInnerTexts(), ['Choose files…']);
   await open(page, 'now.csv', HOSTS + VMS + GROWN);
   await headline(page, '1 of 2 clusters is not safe');
   assert.deepEqual(await rows(page), ['South: Not safe', 'North: Tight']);

@@ -176,7 +176,7 @@ fn row(inputs: &Inputs, rule: &Rule, is_open: bool, open: &UseStateSetter<Option
         <li {key}>
             <div class="rule-line">
                 <h3>{ &rule.name }</h3>
-                <p>{ demand(rule) }<small>{ if rule.is_hard { "Hard rule" } else { "Soft rule" } }</small></p>
+                <p>{ demand(rule) }{ " " }<small>{ if rule.is_hard { "Hard rule" } else { "Soft rule" } }</small></p>
                 <div class="vm-chips">
                     if rule.members.is_empty() {
                         <span class="soft">{ "No VMs yet" }</span>

@@ -14,6 +14,8 @@ use crate::kit::{Card, Icon, empty_state, icon, sends};
 use crate::page::Page;
 use crate::state::{Action, Edit, Field};
 
+const NO_EFFECT: &str = "No import note affects the status";
+
 /// The Import notes tab.
 pub fn notes(page: Page<'_>) -> Html {
     let notes = &page.model.plan().import_notes;
@@ -50,13 +52,20 @@ pub fn notes(page: Page<'_>) -> Html {
         }
     } else if !is_imported {
         let import = html! {
-            <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Import an export" }</button>
+            <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Choose files…" }</button>
         };
-        let text = "The hosts and VMs that you entered are assumed to be complete. After an import, \
-                    this tab lists what could not be read and what was assumed.";
+        let text = "The hosts and VMs that you entered are assumed to be complete. Import an \
+                    inventory to confirm them.";
         empty_state(Icon::Upload, "No import notes", text, import)
+    } else if others.is_empty() {
+        empty_state(
+            Icon::Report,
+            NO_EFFECT,
+            &completeness(notes),
+            Html::default(),
+        )
     } else {
-        html! { <Card title="No import note affects the status" class="item-card" subtitle={completeness(notes)} /> }
+        html! { <Card title={NO_EFFECT} class="item-card" subtitle={completeness(notes)} /> }
     };
     html! {
         <>

@@ -15,6 +15,7 @@ use crate::ask::inventory::ReadRows;
 use crate::browser::page::focus_soon;
 use crate::browser::worker::ask_aside;
 use crate::kit::Icon;
+use crate::kit::names::without_domain;
 use crate::state::open::Arrived;
 use crate::state::{Action, Edit, Field, Groups, Notice, Path, cells, has_titles};
 
@@ -29,7 +30,7 @@ pub fn summary_headers(groups: Groups) -> [&'static str; 3] {
 fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
     let texts = match groups {
         Groups::Hosts => plan.hosts.get(at).map(|host| host_summary(plan, at, host)),
-        Groups::Vms => plan.vms.get(at).map(vm_summary),
+        Groups::Vms => plan.vms.get(at).map(|vm| vm_summary(plan, vm)),
     };
     let cell = |text: String| {
         html! { <span class="row-fact">{ if text.is_empty() { "–".to_owned() } else { text } }</span> }
@@ -49,11 +50,11 @@ fn host_summary(plan: &Plan, at: usize, host: &HostGroup) -> [String; 3] {
     ]
 }
 
-fn vm_summary(vm: &VmGroup) -> [String; 3] {
+fn vm_summary(plan: &Plan, vm: &VmGroup) -> [String; 3] {
     let hosts = vm.current_hosts.iter().filter(|host| !host.is_empty());
     let hosts: BTreeSet<&String> = hosts.collect();
     let runs_on = match hosts.len() {
-        0 | 1 => joined(hosts.into_iter()),
+        0 | 1 => without_domain(plan, &joined(hosts.into_iter())),
         number => counted(number as u64, "host", "hosts"),
     };
     let restart = match vm.priority {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use headroom::base::sorting::sort_by_key;
 use headroom::model::{FailureUnit, Plan, RuleKind, VmGroup};
 use headroom::settings::PolicyInForce;
 
@@ -38,7 +39,7 @@ fn group_of(vm: &VmGroup, kind: RuleKind) -> Option<(&str, FailureUnit)> {
     }
 }
 
-/// The named rules in their order, followed by the groups.
+/// The named rules in their order, followed by the groups by name, with “db2” before “db10”.
 pub fn all(plan: &Plan) -> Vec<Rule> {
     let anti_affinity_is_hard = PolicyInForce::of(plan).anti_affinity_is_hard.value;
     let is_hard = |kind| kind == RuleKind::Affinity || anti_affinity_is_hard;
@@ -64,6 +65,11 @@ pub fn all(plan: &Plan) -> Vec<Rule> {
                 groups.entry(name).or_default().push(at);
             }
         }
+        let mut groups: Vec<_> = groups.into_iter().collect();
+        sort_by_key(&mut groups, |(name, _)| {
+            let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
+            (stem, name.len())
+        });
         rules.extend(groups.into_iter().map(|(name, members)| Rule {
             id: RuleId::Group(kind, name.to_owned()),
             name: name.to_owned(),

@@ -131,12 +131,11 @@ impl Route {
 pub const PRESENT: &str = "present";
 
 /// Every view, in the order of the navigation.
-pub static ROUTES: [Route; 31] =
-    {
-        use Section::{
-            Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
-        };
-        [
+pub static ROUTES: [Route; 31] = {
+    use Section::{
+        Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
+    };
+    [
         Route::new("overview", Overview, "Overview", overview::overview).letter('o'),
         Route::new("hosts", Failover, "Host failures", hosts::hosts)
             .titled("Simulate")
@@ -301,9 +300,15 @@ pub static ROUTES: [Route; 31] =
                 "Compare this cluster with a saved version, a link or a plan file.",
             )
             .letter('c'),
-        Route::new("preview", Section::Preview, "Preview", super::fixes::preview).heading(
+        Route::new(
+            "preview",
+            Section::Preview,
+            "Preview",
+            super::fixes::preview,
+        )
+        .heading(
             "What would this change do?",
-            "This is a preview. Your inventory stays as it is until you mark the change as done.",
+            "Your inventory stays as it is until you mark a previewed change as done.",
         ),
         Route::new("short", Report, "Summary", paper::short)
             .heading("Report", "One page for a manager.")
@@ -320,7 +325,7 @@ pub static ROUTES: [Route; 31] =
             )
             .standalone(),
     ]
-    };
+};
 
 /// The view with this key. A key may continue after a slash, as in `present/3`.
 pub fn find(key: &str) -> Option<&'static Route> {

@@ -56,9 +56,9 @@ pub fn clusters(page: Page<'_>) -> Html {
 
 fn nothing_imported() -> Html {
     let import = html! {
-        <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Import an export" }</button>
+        <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Choose files…" }</button>
     };
-    let text = "Import an export with several clusters, such as an RVTools workbook. Each cluster \
+    let text = "Open an export with several clusters, such as an RVTools workbook. Each cluster \
                 gets a status and a next step.";
     html! {
         <>
