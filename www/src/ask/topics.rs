@@ -4,7 +4,7 @@ use headroom::assess::Answers;
 use headroom::base::explain::Explanation;
 use headroom::model::Plan;
 use headroom::report::advice::{describe, describe_next, effect};
-use headroom::report::blocks::TextSection;
+use headroom::report::blocks::{Block, TextSection};
 use headroom::report::compare::compare;
 use headroom::report::explain::about;
 use headroom::settings::Effort;
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::deepen::levels_of;
 use super::{Ask, WorkerCache};
 use crate::report::key_figures::{self, KeyFigure};
-use crate::report::{placement, short_names, topic};
+use crate::report::{placement, short_names, short_numbers, topic};
 
 /// The result of a topic, by its key. `None` if the topic has nothing to report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,7 +31,15 @@ impl Ask for Topic {
             "alternatives" => placement::alternatives(analysis),
             key => topic::of_page(plan, key).or_else(|| describe(analysis, key)),
         };
-        text.map(shorten)
+        let mut text = shorten(text?);
+        for block in &mut text.blocks {
+            short_numbers::drop_zero_parts(block);
+            // The CLI's section “Maintenance” is the tab “Patch window” here.
+            if let Block::Note(note) = block {
+                *note = note.replace("under “Maintenance”", "under “Patch window”");
+            }
+        }
+        Some(text)
     }
 }
 

@@ -12,6 +12,7 @@
 //! | [`key_figures`] | The figures of the overview's cards |
 //! | [`placement`](mod@placement), [`move_times`] | Proposed placements and the fewest moves |
 //! | [`short_names`] | Host names without their shared domain |
+//! | [`short_numbers`] | Times and shortfalls without needless digits |
 //! | [`times`] | VM downtime |
 //! | [`topic`] | Results for one view, built when it opens |
 
@@ -27,6 +28,7 @@ mod outage;
 pub mod placement;
 mod scenarios;
 pub mod short_names;
+pub mod short_numbers;
 mod times;
 pub mod topic;
 mod worst_failure;
@@ -191,7 +193,7 @@ impl Answered {
         let headroom = headroom(answers, size);
         Answered {
             key_figures: key_figures::KeyFigures::new(plan, answers, &verdict.summary, &headroom),
-            checks: Shared::new(checks_table(&verdict.summary)),
+            checks: Shared::new(short_names::table(plan, checks_table(&verdict.summary))),
             other_memory_basis: other_basis.map(|basis| basis.word().key.to_owned()),
             verdict,
             proof: worst_reason.map_or_else(Vec::new, |reason| {

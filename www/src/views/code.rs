@@ -53,7 +53,7 @@ pub fn Code(props: &CodeProps) -> Html {
             <svg viewBox={format!("-2 -2 {0} {0}", size + 4)} role="img" aria-label="A link to this plan, without names">
                 <rect x="-2" y="-2" width="100%" height="100%" /><path d={path} />
             </svg>
-            <figcaption class="caption">{ "Open without names" }</figcaption>
+            <figcaption class="caption">{ "Plan link, no names" }</figcaption>
         </figure>
     }
 }

@@ -3,7 +3,7 @@
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
 use headroom::report::levels::Survived;
-use headroom::{Check, CheckState};
+use headroom::{Check, CheckState, SummaryStatus};
 use yew::prelude::*;
 
 use super::Page;
@@ -32,7 +32,7 @@ pub fn short(page: Page<'_>) -> Html {
             <article class="card one-pager">
                 { letterhead(page) }
                 { comparison(page, answers) }
-                <section><h2>{ "Risk today" }</h2>{ risks(page, answers) }</section>
+                <section><h2>{ "Risks" }</h2>{ risks(page, answers) }</section>
                 <section><h2>{ "What to do" }</h2>{ next_step(page, answers) }</section>
                 <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
             </article>
@@ -56,7 +56,7 @@ pub fn whole(page: Page<'_>) -> Html {
         let preview = proposal.and_then(|one| one.preview.as_deref());
         html! {
             <>
-                <div class="card">{ conclusion(page, answers, usize::MAX) }<DataTable table={answers.checks.clone()} /></div>
+                <div class="card report-checks">{ conclusion(page, answers, usize::MAX) }<DataTable table={answers.checks.clone()} /></div>
                 <Card title="What to do">{ next_step(page, answers) }</Card>
                 if let Some(proposal) = proposal {
                     { comparison(page, answers) }
@@ -85,10 +85,12 @@ pub fn conclusion(page: Page<'_>, answers: &Answered, most: usize) -> Html {
     let (plan, text) = (page.model.answered_plan(), &answers.verdict);
     let reason = text.why.as_ref().unwrap_or(&text.detail);
     let sentences = [reason].into_iter().chain(&text.besides);
+    // The reason for a safe status only restates the headline.
+    let repeated = usize::from(text.summary.status == SummaryStatus::Safe && text.why.is_none());
     html! {
         <div class="conclusion">
             <h3>{ status_pill(&text.summary) }{ " " }{ without_domain(plan, &text.headline) }</h3>
-            { for sentences.take(most).map(|sentence| html! { <p>{ without_domain(plan, sentence) }</p> }) }
+            { for sentences.take(most).skip(repeated).map(|sentence| html! { <p>{ without_domain(plan, sentence) }</p> }) }
             // The full report has a table of the checks instead.
             if most < usize::MAX {
                 { check_list(&text.summary) }
@@ -108,7 +110,7 @@ pub fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
                 <li>{ &answers.verdict.label }{ " " }{ &answers.basis }</li>
                 { for assumed.map(|check| html! { <li>{ &check.finding }</li> }) }
                 <li>
-                    { "Capacity is proved for every counted combination of failed hosts. Times are \
+                    { "Capacity is calculated for each counted combination of failed hosts. Times are \
                        estimated from the plan's VM sizes, links and workloads." }
                 </li>
             </ul>

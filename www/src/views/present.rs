@@ -2,6 +2,8 @@
 //!
 //! The URL names the slide, as in `#/present/3`, so that it survives a reload.
 
+use headroom::base::words::counted;
+use headroom::chart::drawing::{Drawing, Row, Tone};
 use headroom::report::title;
 use yew::prelude::*;
 
@@ -10,7 +12,8 @@ use super::topic::{Part, Topic};
 use super::{PRESENT, Page, paper};
 use crate::browser::listen;
 use crate::kit::chart::Chart;
-use crate::kit::sends;
+use crate::kit::names::without_domain;
+use crate::kit::{Shared, sends};
 use crate::report::Answered;
 use crate::state::{Action, Look};
 
@@ -18,11 +21,11 @@ type Draw = fn(Page<'_>, &Answered) -> Html;
 
 /// The title and the content of each slide.
 const SLIDES: [(&str, Draw); 6] = [
-    ("Status today", |page, answers| {
+    ("Failover status", |page, answers| {
         html! {
             <div class="card">
                 { paper::conclusion(page, answers, 1) }
-                <div class="levels"><Chart drawing={answers.levels.clone()} /></div>
+                <div class="levels"><Chart drawing={Shared::new(combinations(page, answers))} /></div>
             </div>
         }
     }),
@@ -51,6 +54,32 @@ const SLIDES: [(&str, Draw); 6] = [
         html! { <div class="card">{ paper::assumptions(page, answers) }</div> }
     }),
 ];
+
+/// The survived combinations for each number of failures. No failure has a row only if it is a problem.
+fn combinations(page: Page<'_>, answers: &Answered) -> Drawing {
+    let (plan, levels) = (page.model.answered_plan(), &*answers.levels);
+    let has = |row: &Row, tone: Tone| row.marks.iter().any(|mark| mark.tone == tone);
+    let is_sound = matches!(levels.rows.as_slice(), [first, _, ..] if has(first, Tone::Good));
+    let plural = format!("{}s", answers.noun);
+    let row = |(failures, row): (u64, &Row)| Row {
+        name: format!("{} down", counted(failures, &answers.noun, &plural)),
+        figure: row.figure.replace('/', " of "),
+        note: without_domain(plan, &row.note),
+        ..row.clone()
+    };
+    let rows: Vec<Row> = (0..)
+        .zip(&levels.rows)
+        .skip(is_sound.into())
+        .map(row)
+        .collect();
+    let mut legend = levels.legend.clone();
+    legend.retain(|(tone, _)| rows.iter().any(|row| has(row, *tone)));
+    Drawing {
+        rows,
+        legend,
+        ..levels.clone()
+    }
+}
 
 /// The headline of a topic with its chart.
 fn chart_of(topic: &'static str) -> Html {

@@ -88,6 +88,7 @@ impl TimeChart {
         let times = (0..).map(|number| f64::from(number) * step);
         let tick = |time: f64| match time {
             0.0 => (0.0, "0".to_owned()),
+            60.0 if step == 60.0 => (percent(time), "1 min".to_owned()),
             time => (percent(time), rounded_time(seconds(time))),
         };
         let ticks = times.take_while(|time| *time <= end).map(tick).collect();

@@ -7,6 +7,7 @@ use headroom::analysis::Scope;
 use headroom::base::Status;
 use headroom::base::words::{counted, vms};
 use headroom::chart::Drawing;
+use headroom::chart::drawing::Row;
 use headroom::cluster::HostIndex;
 use headroom::migration::schedule::{Lane, PatchNight, Way};
 use headroom::report::blocks::Block;
@@ -17,7 +18,10 @@ use serde::{Deserialize, Serialize};
 use super::ResultCard;
 use crate::kit::Shared;
 use crate::kit::names::shared_domain;
-use crate::report::short_names;
+use crate::report::{short_names, short_numbers};
+
+/// The most hosts that each get a row in the timeline. Larger clusters get a row for each wave.
+const MAX_HOST_ROWS: usize = 24;
 
 /// The content of the Patch window tab.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -55,6 +59,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     let shuts_down = steps
         .iter()
         .any(|step| matches!(step.way, Way::ShutDown(_)));
+    let saves = steps.iter().any(|step| matches!(step.way, Way::Quick(_)));
     let stops = night.waves.iter().any(|wave| wave.stops());
     let (warning, cause) = match (stops, shuts_down) {
         (true, _) => (
@@ -64,6 +69,10 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         (_, true) => (
             Some("VMs shut down"),
             "A VM that cannot move is down while its host is patched.",
+        ),
+        _ if saves => (
+            None,
+            "The sum for one VM. Some VMs are saved and restored instead of migrating live.",
         ),
         _ => (None, "The sum for one VM, which moves away and back."),
     };
@@ -98,10 +107,20 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
 
     let (mut timeline, mut notes, mut details) = (None, Vec::new(), Vec::new());
     for mut block in text.blocks {
-        drop_zero_parts(&mut block);
+        short_numbers::drop_zero_parts(&mut block);
         match block {
             Block::Picture(drawing) if timeline.is_none() => {
-                timeline = Some(rounded(drawing, name, &night.schedule.lanes));
+                let lanes = &night.schedule.lanes;
+                let hosts = rounded(drawing, name, lanes);
+                if lanes.len() > MAX_HOST_ROWS && night.hosts_at_once > 1 {
+                    timeline = Some(by_wave(&hosts, night));
+                    details.push(Block::details(
+                        "Timeline of every host",
+                        vec![Block::Picture(hosts)],
+                    ));
+                } else {
+                    timeline = Some(hosts);
+                }
             }
             // Its caption repeats the drain card.
             Block::Picture(drawing) => {
@@ -118,7 +137,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
                 table.caption.clone(),
                 vec![Block::Table(table)],
             )),
-            Block::Note(note) => notes.push(note),
+            Block::Note(note) => notes.push(short_numbers::whole_shortfall(note)),
             Block::Details(_) => details.push(block),
         }
     }
@@ -128,7 +147,10 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         cards,
         findings: findings
             .map_or(&*text.headline, |(_, rest)| rest.trim())
-            .to_owned(),
+            .replace(
+                " during the update. During the update,",
+                ". During the update,",
+            ),
         is_uneventful: !shuts_down
             && maintenance.service_outages.is_empty()
             && night.waves.iter().all(|wave| wave.is_proved()),
@@ -171,19 +193,26 @@ fn rounded(mut timeline: Drawing, name: impl Fn(HostIndex) -> String, lanes: &[L
     timeline
 }
 
-/// Shortens `4 min 00 s` to `4 min` in tables. They keep their precision, so that they add up.
-fn drop_zero_parts(block: &mut Block) {
-    let shorten =
-        |text: &mut String| *text = text.replace(" min 00 s", " min").replace(" h 00 min", " h");
-    match block {
-        Block::Table(table) => {
-            shorten(&mut table.caption);
-            for cell in table.rows.iter_mut().flat_map(|row| &mut row.cells) {
-                shorten(&mut cell.text);
-            }
-        }
-        Block::Details(details) => details.blocks.iter_mut().for_each(drop_zero_parts),
-        Block::Note(_) | Block::Picture(_) => {}
+/// The timeline with one row for each wave, that of its slowest host. Its last rows are the hosts.
+fn by_wave(timeline: &Drawing, night: &PatchNight) -> Drawing {
+    let lanes = &night.schedule.lanes;
+    let first_host = timeline.rows.len().saturating_sub(lanes.len());
+    let (above, hosts) = timeline.rows.split_at(first_host);
+    let waves = (1..).zip(&night.waves).filter_map(|(number, wave)| {
+        let rows = hosts.iter().zip(lanes);
+        let (slowest, _) = rows
+            .filter(|(_, lane)| wave.hosts.contains(&lane.host))
+            .max_by_key(|(_, lane)| lane.refilled.saturating_sub(lane.start))?;
+        let size = counted(wave.hosts.len() as u64, "host", "hosts");
+        Some(Row {
+            name: format!("Wave {number} ({size})"),
+            ..slowest.clone()
+        })
+    });
+    Drawing {
+        caption: format!("Each wave shows its slowest host. {}", timeline.caption),
+        rows: above.iter().cloned().chain(waves).collect(),
+        ..timeline.clone()
     }
 }
 
@@ -199,5 +228,23 @@ mod tests {
         assert!(!found.findings.is_empty() && !found.findings.contains("Patching"));
         let shown = format!("{found:?}");
         assert!(!shown.contains(" 00 s"), "{shown}");
+    }
+
+    #[test]
+    fn a_large_cluster_has_a_row_for_each_wave() {
+        use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        plan.hosts.push(HostGroup {
+            count: 30,
+            ..HostGroup::new("host", Memory::from_gib(64), 16)
+        });
+        plan.vms.push(VmGroup {
+            count: 30,
+            ..VmGroup::new("vm", Memory::from_gib(4), 2)
+        });
+        let found = at_once(PatchWindow, &plan).expect("a schedule");
+        let rows = &found.timeline.rows;
+        assert!(rows.len() < 30 && rows.iter().any(|row| row.name.starts_with("Wave 1 (")));
+        assert!(format!("{:?}", found.details).contains("Timeline of every host"));
     }
 }

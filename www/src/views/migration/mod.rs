@@ -50,7 +50,7 @@ fn settings(page: Page<'_>, title: &'static str, paths: &[&'static str]) -> Html
     let inputs = Inputs::of(page);
     let input = |path: &&'static str| inputs.input(Field::Setting(path), false);
     html! {
-        <Card {title} subtitle="Edits here change your cluster." class="migration-settings no-print">
+        <Card {title} subtitle="Edits here are saved in the plan." class="migration-settings no-print">
             <div class="migration-fields">{ for paths.iter().map(input) }</div>
             <button type="button" class="plain" aria-haspopup="dialog" onclick={sends(page.open, Opened::Settings)}>
                 { "More migration settings…" }

@@ -105,6 +105,12 @@ fn Compared(props: &ComparedProps) -> Html {
         (Method::FewestMoves, "Fewest moves"),
         (Method::Rebalance, "Full rebalance"),
     ];
+    let has_both = comparison.current.is_some() && comparison.proposal.is_some();
+    let restarts = if comparison.proposal.is_some() {
+        "The last column shows where the VM fits if its host fails in the proposed placement. Your scheduler may choose another host."
+    } else {
+        "The last column shows where the VM fits if its host fails. Your scheduler may choose another host."
+    };
     let choice = comparison
         .has_choice
         .then(|| segmented("Proposal", options.map(segment)));
@@ -115,7 +121,7 @@ fn Compared(props: &ComparedProps) -> Html {
                     { recommendation(&comparison.recommendation, about, links, links.moves.clone()) }
                 </section>
             }
-            <div class={classes!(comparison.proposal.is_some().then_some("cols2"), "placements")}>
+            <div class={classes!(has_both.then_some("cols2"), "placements")}>
                 { current(props, comparison, charts) }
                 if let Some(proposal) = &comparison.proposal {
                     { proposed(props, proposal, charts, choice) }
@@ -132,7 +138,7 @@ fn Compared(props: &ComparedProps) -> Html {
                 </p>
             }
             if comparison.current.is_some() || comparison.proposal.is_some() {
-                <Card title="Host of each VM" subtitle="The last column shows where the VM fits if its host fails. Your scheduler may choose another host.">
+                <Card title="Host of each VM" subtitle={restarts}>
                     <DataTable table={comparison.vms.clone()} page_size={PAGE_SIZE} />
                 </Card>
             }
@@ -178,8 +184,10 @@ fn proposed(
         "Proposed placement"
     };
     let actions = html! { <div class="no-print">{ for choice }</div> };
+    let is_unchanged = proposal.method == Method::FewestMoves && proposal.moved.is_none();
+    let class = classes!(is_unchanged.then_some("placement-unchanged"));
     html! {
-        <Card {title} subtitle={proposal.description.clone()} {actions}>
+        <Card {title} subtitle={proposal.description.clone()} {actions} {class}>
             { summary.map_or_else(|| charts.load(&proposal.load), |summary| {
                 charts.with_status(label, summary, &proposal.load)
             }) }

@@ -3,7 +3,7 @@
 use headroom::report::blocks::Cell;
 use yew::prelude::*;
 
-use super::scripts::Scripts;
+use super::scripts::{Scripts, has_preferences};
 use super::{Links, button_link, recommendation};
 use crate::ask::placement::ListMoves;
 use crate::kit::table::DataTable;
@@ -50,8 +50,9 @@ fn FewestMoves(props: &FewestMovesProps) -> Html {
         return html! { <div key="waiting" class={classes!("card", requested.classes())}>{ requested.state() }</div> };
     };
     let has_moves = list.recommendation.moved.is_some();
+    let has_scripts = has_moves || has_preferences(about);
     html! {
-        <div key="result" class={classes!("split", "with-progress", requested.classes())}>
+        <div key="result" class={classes!(if has_scripts { "split" } else { "stack" }, "with-progress", requested.classes())}>
             <section class="card">
                 { recommendation(&list.recommendation, about, &props.links, Html::default()) }
                 if has_moves {
@@ -62,7 +63,9 @@ fn FewestMoves(props: &FewestMovesProps) -> Html {
                 }
                 { for list.notes.iter().map(|note| html! { <p class="remark soft">{ note }</p> }) }
             </section>
-            <Scripts about={about.clone()} {has_moves} />
+            if has_scripts {
+                <Scripts about={about.clone()} {has_moves} />
+            }
             { requested.state() }
         </div>
     }

@@ -18,6 +18,13 @@ pub struct ScriptsProps {
     pub has_moves: bool,
 }
 
+const PREFERENCES: &str = "restart-preferences";
+
+/// Whether the plan's platform has restart preferences.
+pub fn has_preferences(about: &About) -> bool {
+    unsupported(&about.0, PREFERENCES).is_none()
+}
+
 /// The scripts for the plan's platform.
 #[component]
 pub fn Scripts(props: &ScriptsProps) -> Html {
@@ -64,7 +71,9 @@ pub fn Scripts(props: &ScriptsProps) -> Html {
                 if props.has_moves {
                     { script("fewest-moves", "Move script", "Makes these moves one at a time, and stops at the first error.") }
                 }
-                { script("restart-preferences", "Restart preferences", "Sets a restart host for VMs that the scheduler could leave down in the current placement.") }
+                if has_preferences(&props.about) {
+                    { script(PREFERENCES, "Restart preferences", "Sets a restart host for VMs that the scheduler could leave down in the current placement.") }
+                }
             </ul>
             <p class="state caption" role="status">{ &*message }</p>
         </Card>
