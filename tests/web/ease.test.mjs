@@ -50,7 +50,7 @@ test('every dialog fits a telephone, without scrolling sideways', async (t) => {
     'Other examples…': () => chooseFromMenu(page, 'Other examples…'),
     'Plans in this browser…': () => chooseFromMenu(page, 'Plans in this browser…'),
     'More migration settings…': async () => {
-      await openView(page, 'plan/network');
+      await openView(page, 'migration');
       await button('More migration settings…')();
     },
     'How is this calculated?': async () => {
@@ -150,7 +150,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   await press(page, 'Enter');
   assert.equal(await memory(page).inputValue(), '64 GiB');
   await press(page, 'Control+z');
-  assert.equal(await memory(page).inputValue(), '96 GiB');
+  await page.waitForFunction(() => document.querySelector('#host-0-hosts---memoryMib').value === '96 GiB');
   // Past the rows, where a letter is no text.
   await tabTo('.add', 4);
   await press(page, '?');

@@ -1,7 +1,7 @@
 // What next? What has to be bought and how long it lasts, answered when it is asked for.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 test('each view has an address, and Back leads from view to view without undoing anything', async (t) => {
   const served = await servePage(t);
@@ -11,14 +11,13 @@ test('each view has an address, and Back leads from view to view without undoing
   await openView(page, 'outage');
   await viewOf(page, 'outage').getByText('Average VM per year').first().waitFor({ timeout: 30_000 });
   assert.equal(await hash(), '#/outage');
-  await openView(page, 'growth');
-  await page.getByLabel('Plan name').fill('Renamed');
+  await (await openField(page, 'plan-name')).fill('Renamed');
   await page.goBack();
   await viewOf(page, 'outage').waitFor();
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
-  assert.equal(await hash(), '');
-  assert.equal(await page.getByLabel('Plan name').inputValue(), 'Renamed');
+  assert.equal(await hash(), '#/overview');
+  assert.equal(await page.locator('.menu > summary').innerText(), 'Renamed');
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;
   await viewOf(other, 'outage').getByText('Last VM to restart').first().waitFor({ timeout: 30_000 });
@@ -46,15 +45,15 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   });
   const { page, problems } = await openPage(context, await servePage(t));
   const machine = await context.newCDPSession(page);
-  await openView(page, 'outage');
-  await page.waitForFunction(() => location.hash === '#/outage');
-  await openView(page, 'growth');
+  await page.getByRole('link', { name: 'Failover Can I lose a host?' }).click();
+  await page.waitForFunction(() => location.hash === '#/hosts');
+  await page.getByRole('link', { name: 'Growth', exact: true }).click();
   await page.waitForFunction(() => location.hash === '#/growth');
   await machine.send('Emulation.setCPUThrottlingRate', { rate: 8 });
   await page.goBack();
-  await viewOf(page, 'outage').waitFor();
+  await viewOf(page, 'hosts').waitFor();
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
-  assert.equal(await page.evaluate(() => location.hash), '');
+  assert.equal(await page.evaluate(() => location.hash), '#/overview');
   assert.deepEqual(problems, []);
 });
