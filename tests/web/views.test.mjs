@@ -6,7 +6,12 @@ import { importUnsafeCluster } from './sample-plans.mjs';
 
 /** The statuses on the screen, except those that are labeled as belonging to another plan or placement. */
 const statuses = (page) => page.evaluate(() => {
-  const isOther = (element) => element.closest('.is-proposed, .proposal-banner, [data-other-plan]');
+  const isOther = (element) => {
+    // A table lists changes or platforms, and names the row of today's plan.
+    const row = element.closest('tr');
+    if (row) return !/\(current\)|^No change|^Current|^Today/.test(row.cells[0].innerText);
+    return /^(After|Status after) /.test(element.parentElement.innerText) || /^(After|Status after) /.test(element.parentElement.parentElement.innerText);
+  };
   const shown = [...document.querySelectorAll('.pill, .status, .word, td')].filter((element) => element.checkVisibility() && !isOther(element));
   const words = shown.map((element) => element.innerText.trim()).filter((text) => /^(Safe|Tight|Not safe)$/.test(text));
   return [...new Set(words)];

@@ -73,7 +73,7 @@ fn capacity(answers: &Answers, headroom: Option<&HeadroomText>) -> KeyFigure {
     let mut caption = format!("{needed} of {available} GiB, with {reserve} in reserve.");
     if let Some(headroom) = headroom.filter(|_| answers.headroom.at_least > 0) {
         let more = if headroom.number == "1" { "VM" } else { "VMs" };
-        caption += &format!(" Headroom: {} {more}.", headroom.number);
+        caption += &format!(" Capacity for {} more {more}.", headroom.number);
     }
     let unit = format!("of N+{} memory is in use", cluster.failures);
     KeyFigure::new(format!("{percent}%"), &unit, caption)
