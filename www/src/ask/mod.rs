@@ -32,8 +32,8 @@
 
 pub mod assess;
 pub mod carry;
-pub mod collect;
 pub mod checks;
+pub mod collect;
 pub mod deepen;
 pub mod desk;
 pub mod failure;
