@@ -217,7 +217,7 @@ fn what_services_lose_on_another_platform_is_told() {
     let there = rows.find(|row| row.texts()[0] == "Proxmox VE").unwrap();
     assert_eq!(
         (there.texts()[1].as_str(), there.texts()[6].as_str()),
-        ("Tight", "6 processors")
+        ("Safe, but loses features", "6 processors")
     );
     let details = format!("{:?}", there.details);
     assert!(
@@ -254,7 +254,11 @@ fn a_platform_that_cannot_hold_the_plan_is_not_safe() {
         "{verdict}"
     );
     let (status, verdict, is_parted) = of(PlatformId::HyperV2019);
-    assert_eq!((status.as_str(), is_parted), ("Tight", true), "{verdict}");
+    assert_eq!(
+        (status.as_str(), is_parted),
+        ("Safe, but loses features", true),
+        "{verdict}"
+    );
     let (status, verdict, is_parted) = of(PlatformId::HyperV2022);
     assert_eq!((status.as_str(), is_parted), ("Safe", false), "{verdict}");
 }
