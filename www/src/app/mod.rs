@@ -34,7 +34,7 @@ use crate::kit::how::About;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
 use crate::state::{self, Action, Notice, Offer, Start};
-use crate::views::routes::{self, ROUTES};
+use crate::views::routes::ROUTES;
 
 /// Reads what the page begins with, and then shows it in the place of what was drawn by the build.
 pub fn start() {
@@ -75,7 +75,7 @@ pub fn App(props: &AppProps) -> Html {
     remarks::use_stored_remarks(&model, &dispatch);
     notices::use_passing(&model.notices, &dispatch);
     use_effect_with(model.look.clone(), address::show);
-    use_effect_with(routes::current(&model).key, |_| page::show_view());
+    use_effect_with(model.route().key, |_| page::show_view());
     let name = model.has_cluster().then(|| model.plan().name.clone());
     use_effect_with(name, |name| {
         page::set_title(name.as_deref().unwrap_or_default())

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::browser::page::follow_arrows;
 use crate::kit::{Icon, stop};
 use crate::page::Page;
-use crate::views::routes::{self, Entry, Route, Section};
+use crate::views::routes::{Entry, Route, Section};
 use crate::views::{problems, proposal_banner};
 
 /// The entries of a first visit, by the key of their view.
@@ -22,7 +22,7 @@ const TASKS: [(&str, Entry); 4] = [
 
 /// The sidebar.
 pub fn sidebar(page: Page<'_>) -> Html {
-    let current = routes::current(page.model);
+    let current = page.model.route();
     let of_section = |section: Section| {
         let key = section.routes().next().map_or("", |route| route.key);
         link(page, key, current.section == section, section.entry())
@@ -110,7 +110,7 @@ fn heading(page: Page<'_>, current: &'static Route) -> Html {
 
 /// The open view under its heading.
 pub fn view(page: Page<'_>) -> Html {
-    let route = routes::current(page.model);
+    let route = page.model.route();
     let class = classes!("view", format!("is-{}", route.key.replace('/', "-")));
     let listed = |is_shown: bool| is_shown.then(|| problems(page, route.key));
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.
@@ -122,7 +122,7 @@ pub fn view(page: Page<'_>) -> Html {
             <div>{ heading(page, route) }</div>
             <div><div key={route.key} {class} id="view">
                 { listed(has_problems && !is_form).unwrap_or_default() }
-                { (route.draw)(page) }
+                { crate::views::draw(route, page) }
                 { listed(is_form).unwrap_or_default() }
             </div></div>
         </>

@@ -10,7 +10,7 @@ use crate::kit::{Icon, sends};
 use crate::page::{Opened, Page};
 use crate::plan::menu::PlanMenu;
 use crate::state::{Action, Model};
-use crate::views::routes::{self, Section};
+use crate::views::routes::Section;
 use crate::views::verdict;
 
 /// The name of the open cluster.
@@ -24,7 +24,7 @@ pub fn cluster_name(model: &Model) -> String {
 /// The bar.
 pub fn bar(page: Page<'_>) -> Html {
     let (model, dispatch) = (page.model, page.dispatch);
-    let section = routes::current(model).section;
+    let section = model.route().section;
     let is_about_cluster =
         model.has_cluster() && !matches!(section, Section::Fleet | Section::Start);
     let name = if is_about_cluster {

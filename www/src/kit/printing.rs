@@ -8,7 +8,14 @@ use std::rc::{Rc, Weak};
 
 use yew::prelude::*;
 
-use super::table::Paper;
+/// The state of a printable view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Paper {
+    /// On screen, with the first rows of each table.
+    Preview,
+    /// Being printed, with every row.
+    Printed,
+}
 
 thread_local! {
     static SUBSCRIBERS: RefCell<Vec<Weak<UseStateSetter<bool>>>> = RefCell::default();

@@ -7,7 +7,7 @@ use js_sys::Array;
 
 use super::open::{Arrived, Read};
 use super::remarks::Remarks;
-use super::{Edit, Field, FleetAction, Notice, Offer, ProposalAction};
+use super::{Edit, Field, FleetAction, Look, Notice, Offer, ProposalAction};
 use crate::kit::table::Applied;
 use crate::report::{Report, Simulated};
 
@@ -100,31 +100,6 @@ impl Arrived {
                 };
                 Action::Open(Rc::new(plan), Notice::opened(&what, self.remarks))
             }
-        }
-    }
-}
-
-/// What is looked at: no part of the plan, but of the page's address.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Look {
-    /// The key of the view. Empty means the overview, or the start page on a first visit.
-    pub view: String,
-    /// Hosts that are down, the first of the plan being 1.
-    pub failed: Vec<u32>,
-    /// The inputs of a calculator, as names and values. They belong to the view.
-    pub params: Vec<(String, String)>,
-}
-
-impl Look {
-    /// Another view with the same simulated failures.
-    pub fn with_view(&self, view: &str) -> Look {
-        if view == self.view {
-            return self.clone();
-        }
-        Look {
-            view: view.to_owned(),
-            failed: self.failed.clone(),
-            params: Vec::new(),
         }
     }
 }

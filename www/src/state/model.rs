@@ -132,6 +132,17 @@ impl Model {
         !self.is_first_visit || self.is_shared()
     }
 
+    /// The open view. Without a known key it is the overview, or the start page on a first visit.
+    pub(crate) fn route(&self) -> &'static routes::Route {
+        let home = if self.has_cluster() {
+            "overview"
+        } else {
+            "start"
+        };
+        let found = routes::find(&self.look.view).or_else(|| routes::find(home));
+        found.unwrap_or(&routes::ROUTES[0])
+    }
+
     /// Ends the first visit once a plan is opened, or a view of the example is.
     pub(super) fn end_first_visit(&mut self) {
         let route = routes::find(&self.look.view);

@@ -27,7 +27,67 @@ mod topic;
 mod under_pointer;
 pub mod verdict;
 
+use yew::Html;
+
 use crate::page::{Page, to_input};
+use crate::plan;
 pub use fixes::proposal_banner;
 pub use problems::problems;
 use routes::PRESENT;
+
+type Draw = fn(Page<'_>) -> Html;
+
+/// The render function of a route.
+fn renderer(key: &str) -> Option<Draw> {
+    Some(match key {
+        "overview" => overview::overview,
+        "hosts" => hosts::hosts,
+        "failures" => failure::combinations,
+        "outage" => failure::outage,
+        "growth" => growth::growth,
+        "size" => sizing::sizing,
+        "checks" => checks::all_checks,
+        "storage" => checks::storage,
+        "readiness" => readiness::readiness,
+        "rules" => checks::vendor_rules,
+        "calculator" => migration::calculator,
+        "migration" => migration::all_vms,
+        "maintenance" => migration::patch_window,
+        "calibrate" => migration::calibrate,
+        "placement" => placement::placement,
+        "moves" => placement::moves,
+        "affinity" => plan::affinity,
+        "plan" => plan::hosts,
+        "plan/vms" => plan::vms,
+        "plan/storage" => plan::storage,
+        "plan/network" => plan::network,
+        "plan/policy" => plan::policy,
+        "plan/notes" => plan::notes,
+        "clusters" => clusters::clusters,
+        "compare" => compare::compare,
+        "short" => paper::short,
+        "report" => paper::whole,
+        PRESENT => present::present,
+        "start" => start::start,
+        "new" => start::check_my_cluster,
+        "preview" => fixes::preview,
+        _ => return None,
+    })
+}
+
+/// Renders the view of a route.
+pub fn draw(route: &routes::Route, page: Page<'_>) -> Html {
+    renderer(route.key)
+        .map(|draw| draw(page))
+        .unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn every_route_has_a_view() {
+        for route in &super::routes::ROUTES {
+            assert!(super::renderer(route.key).is_some(), "{}", route.key);
+        }
+    }
+}

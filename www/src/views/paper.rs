@@ -47,7 +47,7 @@ pub fn whole(page: Page<'_>) -> Html {
         html! {
             <section class="part">
                 <header><small>{ route.section.entry().0 }{ " › " }{ route.title }</small><h2>{ question }</h2></header>
-                { (route.draw)(page) }
+                { crate::views::draw(route, page) }
             </section>
         }
     };

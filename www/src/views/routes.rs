@@ -2,16 +2,7 @@
 //!
 //! Released addresses must keep opening the same content, so a key is never renamed or reused.
 
-use yew::Html;
-
-use super::{
-    checks, clusters, compare, failure, growth, hosts, migration, overview, paper, placement,
-    present, readiness, sizing, start,
-};
 use crate::kit::Icon;
-use crate::page::Page;
-use crate::plan;
-use crate::state::Model;
 
 /// A name, the question that its views answer, and an icon.
 pub type Entry = (&'static str, &'static str, Icon);
@@ -79,16 +70,10 @@ pub struct Route {
     pub in_report: bool,
     /// Whether the view is about the open cluster.
     pub needs_cluster: bool,
-    pub draw: fn(Page<'_>) -> Html,
 }
 
 impl Route {
-    const fn new(
-        key: &'static str,
-        section: Section,
-        tab: &'static str,
-        draw: fn(Page<'_>) -> Html,
-    ) -> Route {
+    const fn new(key: &'static str, section: Section, tab: &'static str) -> Route {
         Route {
             key,
             section,
@@ -98,7 +83,6 @@ impl Route {
             letter: None,
             in_report: false,
             needs_cluster: true,
-            draw,
         }
     }
 
@@ -136,8 +120,8 @@ pub static ROUTES: [Route; 31] = {
         Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
     };
     [
-        Route::new("overview", Overview, "Overview", overview::overview).letter('o'),
-        Route::new("hosts", Failover, "Host failures", hosts::hosts)
+        Route::new("overview", Overview, "Overview").letter('o'),
+        Route::new("hosts", Failover, "Host failures")
             .titled("Simulate")
             .heading(
                 "What happens when a host fails?",
@@ -145,7 +129,7 @@ pub static ROUTES: [Route; 31] = {
             )
             .letter('h')
             .reported(),
-        Route::new("failures", Failover, "Host failures", failure::combinations)
+        Route::new("failures", Failover, "Host failures")
             .titled("All combinations")
             .heading(
                 "How many hosts can fail?",
@@ -153,7 +137,7 @@ pub static ROUTES: [Route; 31] = {
             )
             .letter('f')
             .reported(),
-        Route::new("outage", Failover, "Host failures", failure::outage)
+        Route::new("outage", Failover, "Host failures")
             .titled("Outage time")
             .heading(
                 "How long are VMs down after a failure?",
@@ -161,28 +145,28 @@ pub static ROUTES: [Route; 31] = {
             )
             .letter('u')
             .reported(),
-        Route::new("growth", Failover, "Growth", growth::growth)
+        Route::new("growth", Failover, "Growth")
             .heading(
                 "How many more VMs fit?",
                 "The capacity that failover needs stays reserved.",
             )
             .letter('g')
             .reported(),
-        Route::new("size", Failover, "Size new hosts", sizing::sizing)
+        Route::new("size", Failover, "Size new hosts")
             .heading(
                 "How many hosts do I need?",
                 "Try any host size on any platform. Nothing here changes your cluster.",
             )
             .letter('n')
             .standalone(),
-        Route::new("checks", Failover, "Checks", checks::all_checks)
+        Route::new("checks", Failover, "Checks")
             .titled("All checks")
             .heading(
                 "What was checked?",
                 "The status is the worst result of these checks.",
             )
             .letter('y'),
-        Route::new("storage", Failover, "Checks", checks::storage)
+        Route::new("storage", Failover, "Checks")
             .titled("Storage")
             .heading(
                 "Do the disks survive a failure?",
@@ -190,7 +174,7 @@ pub static ROUTES: [Route; 31] = {
             )
             .letter('t')
             .reported(),
-        Route::new("readiness", Failover, "Checks", readiness::readiness)
+        Route::new("readiness", Failover, "Checks")
             .titled("Readiness")
             .heading(
                 "Is the rest of the stack ready?",
@@ -198,7 +182,7 @@ pub static ROUTES: [Route; 31] = {
             )
             .letter('d')
             .reported(),
-        Route::new("rules", Failover, "Checks", checks::vendor_rules)
+        Route::new("rules", Failover, "Checks")
             .titled("Vendor rules")
             .heading(
                 "What would the vendors' rules say?",
@@ -206,119 +190,97 @@ pub static ROUTES: [Route; 31] = {
             )
             .letter('r')
             .reported(),
-        Route::new("calculator", Migration, "Calculator", migration::calculator)
+        Route::new("calculator", Migration, "Calculator")
             .heading(
                 "How long is a VM down when it moves?",
                 "Try any VM on any platform. Nothing here changes your cluster.",
             )
             .letter('b')
             .standalone(),
-        Route::new("migration", Migration, "All VMs", migration::all_vms)
+        Route::new("migration", Migration, "All VMs")
             .heading(
                 "How long is each VM down?",
                 "Estimates for the VMs and the network of this cluster.",
             )
             .letter('m')
             .reported(),
-        Route::new(
-            "maintenance",
-            Migration,
-            "Patch window",
-            migration::patch_window,
-        )
-        .heading(
-            "How long does patching take?",
-            "A rolling update drains, patches and refills each host.",
-        )
-        .letter('a')
-        .reported(),
-        Route::new(
-            "calibrate",
-            Migration,
-            "Calibrate from logs",
-            migration::calibrate,
-        )
-        .heading(
+        Route::new("maintenance", Migration, "Patch window")
+            .heading(
+                "How long does patching take?",
+                "A rolling update drains, patches and refills each host.",
+            )
+            .letter('a')
+            .reported(),
+        Route::new("calibrate", Migration, "Calibrate from logs").heading(
             "How fast are your real migrations?",
             "Measured migrations narrow the estimates.",
         ),
-        Route::new(
-            "placement",
-            Placement,
-            "Current and proposed",
-            placement::placement,
-        )
-        .heading(
-            "Where should each VM run?",
-            "The current placement beside the one that Headroom proposes.",
-        )
-        .letter('l')
-        .reported(),
-        Route::new("moves", Placement, "Moves", placement::moves)
+        Route::new("placement", Placement, "Current and proposed")
+            .heading(
+                "Where should each VM run?",
+                "The current placement beside the one that Headroom proposes.",
+            )
+            .letter('l')
+            .reported(),
+        Route::new("moves", Placement, "Moves")
             .heading(
                 "Which VMs must move?",
                 "The fewest migrations that let the cluster meet its target.",
             )
             .letter('v')
             .reported(),
-        Route::new("affinity", Placement, "Affinity rules", plan::affinity).heading(
+        Route::new("affinity", Placement, "Affinity rules").heading(
             "Which VMs run together or apart?",
             "Hard rules also apply after a failure.",
         ),
-        Route::new("plan", Inventory, "Hosts", plan::hosts)
+        Route::new("plan", Inventory, "Hosts")
             .heading(
                 "Which hosts does the cluster have?",
                 "A row with a count stands for that many identical hosts.",
             )
             .letter('p'),
-        Route::new("plan/vms", Inventory, "VMs", plan::vms).heading(
+        Route::new("plan/vms", Inventory, "VMs").heading(
             "Which VMs does the cluster run?",
             "A row with a count stands for that many identical VMs.",
         ),
-        Route::new("plan/storage", Inventory, "Storage", plan::storage).heading(
+        Route::new("plan/storage", Inventory, "Storage").heading(
             "Where are the VM disks?",
             "The storage type decides which failures the disks survive.",
         ),
-        Route::new("plan/network", Inventory, "Network", plan::network).heading(
+        Route::new("plan/network", Inventory, "Network").heading(
             "How are the hosts connected?",
             "The network sets the time that migrations and patching take.",
         ),
-        Route::new("plan/policy", Inventory, "Policy", plan::policy).heading(
+        Route::new("plan/policy", Inventory, "Policy").heading(
             "What must the cluster survive?",
             "Fields that you leave empty use the default shown in gray.",
         ),
-        Route::new("plan/notes", Inventory, "Import notes", plan::notes).heading(
+        Route::new("plan/notes", Inventory, "Import notes").heading(
             "What did the import find?",
             "What could not be read, and what was assumed.",
         ),
-        Route::new("clusters", Fleet, "All clusters", clusters::clusters)
+        Route::new("clusters", Fleet, "All clusters")
             .letter('k')
             .standalone(),
-        Route::new("compare", Compare, "Compare", compare::compare)
+        Route::new("compare", Compare, "Compare")
             .heading(
                 "What has changed?",
                 "Compare this cluster with a saved version, a link or a plan file.",
             )
             .letter('c'),
-        Route::new(
-            "preview",
-            Section::Preview,
-            "Preview",
-            super::fixes::preview,
-        )
-        .heading(
+        Route::new("preview", Section::Preview, "Preview").heading(
             "What would this change do?",
             "Your inventory stays as it is until you mark a previewed change as done.",
         ),
-        Route::new("short", Report, "Summary", paper::short)
+        Route::new("short", Report, "Summary")
             .heading("Report", "One page for a manager.")
             .letter('s'),
-        Route::new("report", Report, "Full report", paper::whole)
+        Route::new("report", Report, "Full report")
             .heading("Report", "Every result, for printing or as a PDF.")
             .letter('w'),
-        Route::new(PRESENT, Report, "Presentation", present::present).letter('e'),
-        Route::new("start", Start, "Start", start::start).standalone(),
-        Route::new("new", Start, "Check my cluster", start::check_my_cluster)
+        Route::new(PRESENT, Report, "Presentation").letter('e'),
+        Route::new("start", Start, "Start").standalone(),
+        Route::new("new", Start, "Check my cluster")
             .heading(
                 "Check my cluster",
                 "Start from an export, or from a few numbers.",
@@ -331,17 +293,6 @@ pub static ROUTES: [Route; 31] = {
 pub fn find(key: &str) -> Option<&'static Route> {
     let exact = |key: &str| ROUTES.iter().find(|route| route.key == key);
     exact(key).or_else(|| exact(key.split('/').next()?))
-}
-
-/// The open view. Without a known key it is the overview, or the start page on a first visit.
-pub fn current(model: &Model) -> &'static Route {
-    let home = if model.has_cluster() {
-        "overview"
-    } else {
-        "start"
-    };
-    let found = find(&model.look.view).or_else(|| find(home));
-    found.unwrap_or(&ROUTES[0])
 }
 
 #[cfg(test)]

@@ -1,6 +1,5 @@
 //! Explains why a host count does not pass, and names the resource that is short.
 
-use super::minimums::resource_of;
 use crate::assess::Answers;
 use crate::assess::checks::words::{failures_clause, memory_up};
 use crate::assess::checks::{Check, CheckState};
@@ -181,5 +180,14 @@ fn capacity(answers: &Answers, check: &Check) -> (Resource, String) {
             Resource::Memory,
             format!("The VMs cannot be divided among the hosts so that all fit if {clause}."),
         ),
+    }
+}
+
+/// The resource that a dimension of demand belongs to.
+pub(super) fn resource_of(dimension: Dimension) -> Resource {
+    match dimension {
+        Dimension::Memory => Resource::Memory,
+        Dimension::Vcpus | Dimension::Megahertz => Resource::Cpu,
+        Dimension::Vms | Dimension::GpuParts => Resource::PlatformLimit,
     }
 }

@@ -1,13 +1,12 @@
 //! The hosts that each resource needs by itself.
 
+use super::demand::by_demand;
 use super::limit::Resource;
 use super::search::Found;
 use crate::assess::assess_loss;
 use crate::assess::checks::CheckState;
-use crate::assess::checks::cpu::MAX_VCPUS_PER_CORE;
-use crate::cluster::{Cluster, Dimension};
-use crate::model::{CheckKind, Plan, VmGroup};
-use crate::settings::{Effort, PolicyInForce};
+use crate::model::{CheckKind, VmGroup};
+use crate::settings::Effort;
 
 /// The hosts that one resource needs, including those that may fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -17,42 +16,6 @@ pub struct Minimum {
     pub resource: Resource,
     /// The hosts, summed over all clusters.
     pub hosts: u64,
-}
-
-/// The resource that a dimension of demand belongs to.
-pub(super) fn resource_of(dimension: Dimension) -> Resource {
-    match dimension {
-        Dimension::Memory => Resource::Memory,
-        Dimension::Vcpus | Dimension::Megahertz => Resource::Cpu,
-        Dimension::Vms | Dimension::GpuParts => Resource::PlatformLimit,
-    }
-}
-
-/// Host counts below which the sums of demand cannot fit. All hosts of `cluster` are identical.
-pub(super) fn by_demand(plan: &Plan, cluster: &Cluster) -> Vec<(Resource, u64)> {
-    let capacity = cluster
-        .hosts
-        .first()
-        .map(|host| host.capacity)
-        .unwrap_or_default();
-    let failures = u64::from(cluster.failures);
-    let kinds = || cluster.unit_indices().map(|unit| cluster.kind_of(unit));
-    let by_dimension = Dimension::ALL.map(|dimension| {
-        let hosts = |demand: i64| (demand as u64).div_ceil(capacity[dimension].max(1) as u64);
-        let running = hosts(kinds().map(|kind| kind.running.demand[dimension]).sum());
-        let restarting = hosts(kinds().map(|kind| kind.least.demand[dimension]).sum());
-        (resource_of(dimension), running.max(failures + restarting))
-    });
-    let vcpus: u64 = plan
-        .vms
-        .iter()
-        .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
-        .sum();
-    let cores = plan.hosts.first().map_or(1, |host| u64::from(host.cores));
-    let has_limit = PolicyInForce::of(plan).vcpus_per_core.value.is_some();
-    let by_ratio = failures + vcpus.div_ceil(cores * MAX_VCPUS_PER_CORE);
-    let by_ratio = (!has_limit).then_some((Resource::Cpu, by_ratio));
-    by_dimension.into_iter().chain(by_ratio).collect()
 }
 
 /// The fewest hosts that keep quorum and the storage on the hosts, where the cluster has them. They do not

@@ -3,6 +3,7 @@
 //! [`workload`] extracts the VMs, [`search`] finds the host count of one cluster, and [`split`] divides
 //! VMs that exceed the platform's cluster limits.
 
+mod demand;
 mod errors;
 mod limit;
 mod minimums;

@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use super::demand::by_demand;
 use super::errors::{impossible, named_vms, no_vms};
 use super::limit::Limit;
-use super::minimums::by_demand;
 use crate::assess::checks::CheckState;
 use crate::assess::{Answers, assess_loss};
 use crate::base::code;

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::{Details, inside};
 use crate::kit::how::About;
+pub use crate::kit::printing::Paper;
 use crate::kit::printing::use_paper;
 use crate::kit::{How, Icon, Shared, toned};
 
@@ -23,15 +24,6 @@ const PAGE: usize = 50;
 
 /// The rows that the preview of a report shows.
 const FIRST: usize = 8;
-
-/// The state of a printable view.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Paper {
-    /// On screen, with the first rows of each table.
-    Preview,
-    /// Being printed, with every row.
-    Printed,
-}
 
 /// The context that receives the change of a row when its button is pressed.
 #[derive(Clone, PartialEq)]
