@@ -1,7 +1,7 @@
 // What next? What has to be bought and how long it lasts, answered when it is asked for.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { launchBrowser, loadCore, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 test('each view has an address, and Back leads from view to view without undoing anything', async (t) => {
   const served = await servePage(t);
@@ -55,5 +55,22 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
   assert.equal(await page.evaluate(() => location.hash), '#/overview');
+  assert.deepEqual(problems, []);
+});
+
+test('Back keeps the edits of a shared plan', async (t) => {
+  const core = await loadCore();
+  const hosts = [{ name: 'h1', count: 3, memoryMib: 65_536, cores: 16 }];
+  const link = core.encodeLink({ format: 'headroom-plan', version: 1, name: 'Sent', platform: 'proxmox-ve', hosts, vms: [{ name: 'v', memoryMib: 4_096, vcpus: 2 }] });
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: `#${link.replace('#', '')}` });
+  const nameInAddress = async () => core.decodeLink((await page.evaluate(() => location.hash)).split('&')[0]).name;
+  await page.getByRole('link', { name: 'Inventory Hosts, VMs and settings' }).click();
+  await page.waitForFunction(() => location.hash.endsWith('/plan'));
+  const before = await page.evaluate(() => location.hash);
+  await page.locator('#plan-name').fill('Edited');
+  await page.waitForFunction((before) => location.hash !== before, before);
+  await page.goBack();
+  await viewOf(page, 'overview').waitFor();
+  assert.deepEqual([await page.locator('.menu > summary').innerText(), await nameInAddress()], ['Edited', 'Edited']);
   assert.deepEqual(problems, []);
 });

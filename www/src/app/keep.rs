@@ -73,7 +73,7 @@ impl Keeper {
     pub fn heard(&self, theirs: &Stored) {
         self.heard.set(self.heard.get() + 1);
         let model = self.model.borrow().clone();
-        let is_own = model.own_plan().is_some() && !model.is_shared();
+        let is_own = model.has_cluster() && model.own_plan().is_some() && !model.is_shared();
         let mine = is_own.then(|| &**model.plan());
         let notice = match storage::hear(mine, theirs) {
             Err(unkept) => Some(not_kept(unkept).offering(Offer::Versions)),

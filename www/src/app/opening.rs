@@ -111,6 +111,8 @@ pub fn follow_address(dispatch: &Callback<Action>) {
     };
     let proposal = proposal(link.is_some());
     read(link, move |link| {
+        // The proposal of a refused link is not about the plan that stays open.
+        let proposal = proposal.filter(|_| !matches!(link, Some(Err(_))));
         let opened = link.map(Action::OpenLink);
         for action in opened.into_iter().chain(proposal) {
             dispatch.emit(action);

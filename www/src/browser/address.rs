@@ -25,6 +25,8 @@ struct Address {
 thread_local! {
     /// The shared plan that the page knows of: only another one is opened.
     static KNOWN: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The shared plan before its edits. The Back button must not reopen one of these texts.
+    static EARLIER: RefCell<Vec<String>> = RefCell::default();
     /// What the page last read from the address, or wrote there.
     static FOLLOWED: RefCell<Look> = RefCell::default();
     /// The proposal that belongs in the address.
@@ -157,14 +159,30 @@ pub fn plan() -> Option<String> {
 /// The text of a shared plan that was not opened yet.
 pub fn new_plan() -> Option<String> {
     let plan = plan();
+    if is_earlier(plan.as_ref()) {
+        let plan = KNOWN.with_borrow(Clone::clone);
+        Address {
+            plan,
+            ..Address::present()
+        }
+        .write(false);
+        return None;
+    }
     let known = KNOWN.replace(plan.clone());
+    if known != plan {
+        EARLIER.take();
+    }
     plan.filter(|plan| known.as_ref() != Some(plan))
 }
 
 /// Whether there is a shared plan that was not opened yet.
 pub fn has_new_plan() -> bool {
     let plan = plan();
-    plan.is_some() && KNOWN.with_borrow(|known| *known != plan)
+    plan.is_some() && !is_earlier(plan.as_ref()) && KNOWN.with_borrow(|known| *known != plan)
+}
+
+fn is_earlier(plan: Option<&String>) -> bool {
+    plan.is_some_and(|plan| EARLIER.with_borrow(|earlier| earlier.contains(plan)))
 }
 
 /// Has this shared plan in the address, or none. One that somebody has just put there is opened first.
@@ -173,7 +191,11 @@ pub fn keep_plan(plan: Option<&str>) {
         return;
     }
     let plan = plan.map(str::to_owned);
-    KNOWN.set(plan.clone());
+    let before = KNOWN.replace(plan.clone());
+    EARLIER.with_borrow_mut(|earlier| {
+        earlier.extend(before);
+        earlier.retain(|text| plan.as_ref().is_some_and(|plan| plan != text));
+    });
     let present = Address::present();
     if present.plan != plan {
         Address { plan, ..present }.write(false);

@@ -379,6 +379,8 @@ impl Model {
     fn step(&mut self, go: fn(&mut History) -> bool) {
         let before = self.plan().clone();
         if go(&mut self.history) {
+            // The last valid results of another plan must not stand in for this one's.
+            self.is_new |= before.name != self.plan().name;
             self.follow_rows(&before);
             self.has_changed();
         }

@@ -203,6 +203,31 @@ mod tests {
     }
 
     #[test]
+    fn a_plan_from_another_tab_never_replaces_a_cluster() {
+        let mut model = with_fleet();
+        open(&mut model, 0);
+        model.apply(Action::Merge(Rc::new(example::plan())));
+        assert_eq!(rows(&model), [("A", false), ("B", false)]);
+    }
+
+    #[test]
+    fn undoing_into_an_invalid_plan_drops_the_status_of_the_other_plan() {
+        let mut model = with_fleet();
+        let invalid = Plan::empty("Invalid", model.plan().platform);
+        let assess = |model: &mut Model| {
+            let report = Rc::new(at_once(crate::ask::assess::Assess, model.plan()));
+            model.apply(Action::Answered(model.plan().clone(), report));
+        };
+        model.apply(Action::open(invalid, "a plan"));
+        open(&mut model, 1);
+        assess(&mut model);
+        assert!(model.answers().is_some());
+        model.apply(Action::Undo);
+        assess(&mut model);
+        assert!(model.answers().is_none());
+    }
+
+    #[test]
     fn an_edit_discards_the_rating_and_late_results() {
         let mut model = with_fleet();
         open(&mut model, 0);

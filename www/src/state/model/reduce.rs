@@ -92,6 +92,12 @@ impl Reducible for Model {
             Action::Simulated(simulated) => model.simulated = simulated,
             Action::Merge(plan) => {
                 if plan != *model.plan() {
+                    // Another tab may have opened a different plan, which must not replace a row.
+                    if plan.name != model.plan().name
+                        && let Some(clusters) = &mut model.clusters
+                    {
+                        clusters.discard_from(0);
+                    }
                     model.history.take_over(plan);
                     model.follow_rows(self.plan());
                     model.refresh_messages();
