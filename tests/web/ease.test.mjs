@@ -129,6 +129,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
     }
     return assert.fail(`${selector} is more than ${most} steps away`);
   };
+  await page.locator('#worst-failure .load-row').first().waitFor();
   assert.equal(await tabTo('.skip', 1), 1);
   await press(page, 'Enter');
   assert.equal(await page.evaluate(() => document.activeElement.id), 'answers');
@@ -152,13 +153,13 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   await press(page, 'Control+z');
   await page.waitForFunction(() => document.querySelector('#host-0-hosts---memoryMib').value === '96 GiB');
   // Past the rows, where a letter is no text.
-  await tabTo('.add', 4);
+  await tabTo('main button:not(.rows *)', 4);
   await press(page, '?');
   const keys = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await keys.waitFor();
   await press(page, 'Escape');
   await keys.waitFor({ state: 'detached' });
-  assert.ok(await page.evaluate(() => document.activeElement.matches('.add')), 'the focus is where it was');
+  assert.equal(await page.evaluate(() => document.activeElement.innerText), 'Add a host', 'the focus is where it was');
   assert.deepEqual(problems, []);
 });
 

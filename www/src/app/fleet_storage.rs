@@ -114,7 +114,7 @@ fn with_facts(members: Vec<Member>, what: &str, facts: &str) -> Clusters {
 #[cfg(test)]
 mod tests {
     use super::{with_facts, write_facts};
-    use crate::ask::fleet::tests::export;
+    use crate::ask::fleet::export;
 
     #[test]
     fn facts_survive_a_reload_and_unknown_lines_are_ignored() {

@@ -240,7 +240,10 @@ impl Ask for ResumeFleet {
 }
 
 #[cfg(test)]
-pub(crate) mod tests {
+pub(crate) use tests::{TWO_CLUSTERS, export, look};
+
+#[cfg(test)]
+mod tests {
     use headroom::base::Status;
     use headroom::report::fleet::Fleet;
     use test_support::wording;

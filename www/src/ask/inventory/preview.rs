@@ -265,7 +265,7 @@ fn blocks(controls: &Controls) -> bool {
 #[cfg(test)]
 mod tests {
     use super::Preview;
-    use crate::ask::fleet::tests::{TWO_CLUSTERS, look};
+    use crate::ask::fleet::{TWO_CLUSTERS, look};
     use crate::ask::inventory::Seen;
 
     fn preview(text: &str) -> Preview {

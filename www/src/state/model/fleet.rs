@@ -139,7 +139,7 @@ mod tests {
     use super::Model;
     use crate::ask::at_once;
     use crate::ask::fleet::Judge;
-    use crate::ask::fleet::tests::export;
+    use crate::ask::fleet::export;
     use crate::kit::Shared;
     use crate::state::{Action, Clusters, Edit, FleetAction, Look, example};
 

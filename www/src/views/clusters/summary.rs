@@ -188,7 +188,7 @@ mod tests {
     use super::{reasons, title};
     use crate::ask::at_once;
     use crate::ask::fleet::Judge;
-    use crate::ask::fleet::tests::{TWO_CLUSTERS, look};
+    use crate::ask::fleet::{TWO_CLUSTERS, look};
     use crate::ask::inventory::Seen;
     use crate::kit::Shared;
     use crate::state::Clusters;
