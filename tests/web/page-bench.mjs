@@ -121,8 +121,8 @@ try {
     blocked.push(await page.evaluate(beyond, painted.at(-1)));
     await page.close();
   }
-  console.log('On a slow telephone (ms; aimed at: 1,000 to the verdict, 4,500 until it is live, 200 blocked)');
-  console.log(`the verdict is painted ${median(painted).toFixed(0)}, the page is live ${median(live).toFixed(0)}, blocked ${median(blocked).toFixed(0)}`);
+  console.log('On a slow telephone (ms; aimed at: 1,000 to the start page, 4,500 until it is live, 200 blocked)');
+  console.log(`the start page is painted ${median(painted).toFixed(0)}, the page is live ${median(live).toFixed(0)}, blocked ${median(blocked).toFixed(0)}`);
 
   const audits = [];
   for (let turn = 0; turn < 5; turn += 1) audits.push(await lighthouse(served.url));
