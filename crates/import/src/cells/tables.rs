@@ -17,6 +17,7 @@ use crate::headers::header::{Recognised, RowKind};
 use crate::headers::platform;
 use crate::inventory::{Asked, Inventory, TableRecord, VmRecord};
 use crate::layout::sections;
+use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::split::{Table, rows_of};
 use crate::layout::totals;
 use crate::options::Options;
@@ -186,6 +187,7 @@ impl Inventory {
                 } else {
                     table.left_out()
                 };
+                note_skipped_ha_state(&table.header, &table.source.place(), &mut self.problems);
                 self.refuse(not_recognised(recognised, table), left_out);
             }
             return;

@@ -10,6 +10,7 @@ pub(crate) mod row_kinds;
 pub(crate) mod samples;
 pub(crate) mod sections;
 pub(crate) mod side_by_side;
+pub(crate) mod skipped_ha_state;
 pub(crate) mod split;
 pub(crate) mod totals;
 pub(crate) mod transposed;

@@ -10,7 +10,7 @@ use crate::headers::header::{Header, RowKind};
 use crate::headers::titles::compact;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, TableRecord};
-use crate::model::{CheckKind, NoteResult};
+use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::problems::Problems;
 use crate::report::{left_out, refusal};
 use crate::vendors;
@@ -69,6 +69,9 @@ impl Inventory {
         let mut others = Vec::new();
         let unread = sources.sheets.iter();
         for source in unread.filter(|source| source.is_unread()) {
+            if let Some(titles) = source.sheet.rows().next() {
+                note_skipped_ha_state(&Header::new(&titles), &source.place(), &mut self.problems);
+            }
             let lacking = lacking(source);
             self.tables.push(TableRecord {
                 place: source.place(),
@@ -79,11 +82,6 @@ impl Inventory {
                 ..TableRecord::default()
             });
             match lacking {
-                _ if has_ha_state(source) => {
-                    let note = Some((CheckKind::Ha, NoteResult::Unread));
-                    self.problems
-                        .push_for(Default::default(), unread_ha_state(source), note);
-                }
                 None => others.push(match source.sheet.name.as_str() {
                     "" => source.file.as_str(),
                     name => name,
@@ -149,24 +147,6 @@ impl Inventory {
             );
         }
     }
-}
-
-/// Whether a sheet may report that HA is off, which must not be lost with the sheet.
-fn has_ha_state(source: &Source) -> bool {
-    let titles = source.sheet.rows().next();
-    titles.is_some_and(|titles| Header::new(&titles).has_key("haenabled"))
-}
-
-fn unread_ha_state(source: &Source) -> Problem {
-    Problem::warning(
-        code::UNREAD_LIST,
-        Place::Text,
-        format!(
-            "{} has an “HA enabled” column, but too few other columns to be imported.",
-            source.place()
-        ),
-        "Export the sheet again with all its columns, or set the HA state in the plan.",
-    )
 }
 
 fn says_lacking(source: &Source, (of, what, column): Lacking) -> Problem {

@@ -285,7 +285,7 @@ fn only_entries_of_the_same_kind_complete_a_page() {
 }
 
 #[test]
-fn a_trimmed_cluster_sheet_with_the_ha_state_is_never_safe() {
+fn a_trimmed_cluster_table_with_the_ha_state_is_never_safe() {
     let vms = "VM,Powerstate,CPUs,Memory,Cluster,Host\nweb,poweredOn,2,4096,Prod,h1\n";
     let hosts =
         "Host,Cluster,# Cores,# Memory\nh1,Prod,32,262144\nh2,Prod,32,262144\nh3,Prod,32,262144\n";
@@ -305,17 +305,24 @@ fn a_trimmed_cluster_sheet_with_the_ha_state_is_never_safe() {
             content: Content::Sheets(sheets.into()),
         };
         let each = each_in(vec![file]).unwrap();
-        let plan = &each.clusters[0].opened.as_ref().unwrap().plan;
-        assert_eq!(
-            results(plan, CheckKind::Ha),
-            [NoteResult::Unread],
-            "{cluster}"
-        );
-        assert_eq!(
-            summary(plan).status,
-            SummaryStatus::Unconfirmed,
-            "{cluster}"
-        );
+        let from_files = opened(&[("a", vms), ("b", hosts), ("c", cluster)], "");
+        let from_one_file = opened(&[("a", &format!("{vms}\n{hosts}\n{cluster}"))], "");
+        for found in [
+            each.clusters[0].opened.as_ref().unwrap(),
+            &from_files,
+            &from_one_file,
+        ] {
+            assert_eq!(
+                results(&found.plan, CheckKind::Ha),
+                [NoteResult::Unread],
+                "{cluster}"
+            );
+            assert_eq!(
+                summary(&found.plan).status,
+                SummaryStatus::Unconfirmed,
+                "{cluster}"
+            );
+        }
     }
 }
 
