@@ -292,6 +292,12 @@ fn a_trimmed_cluster_table_with_the_ha_state_is_never_safe() {
     for cluster in [
         "Name,HA enabled\nProd,False\n",
         "Name,NumHosts,HA enabled\nProd,3,False\n",
+        "Cluster,HA\nProd,off\n",
+        "Cluster,vSphere HA status\nProd,Turned off\n",
+        "Name,IsHaEnabled\nProd,False\n",
+        "Name,Configuration.DasConfig.Enabled\nProd,False\n",
+        "Cluster,High availability on?\nProd,no\n",
+        "Cluster,Hochverfügbarkeit\nProd,aus\n",
     ] {
         let sheets =
             [("vInfo", vms), ("vHost", hosts), ("vCluster", cluster)].map(|(name, text)| {
@@ -323,6 +329,21 @@ fn a_trimmed_cluster_table_with_the_ha_state_is_never_safe() {
                 "{cluster}"
             );
         }
+    }
+}
+
+#[test]
+fn a_skipped_table_about_something_else_leaves_the_ha_check_alone() {
+    let vms = "VM,Powerstate,CPUs,Memory,Cluster,Host\nweb,poweredOn,2,4096,Prod,h1\n";
+    let hosts = "Host,Cluster,# Cores,# Memory\nh1,Prod,32,262144\nh2,Prod,32,262144\n";
+    for other in [
+        "Name,Hardware status\nswitch1,ok\n",
+        "Name,DAS status\nshelf1,ok\n",
+        "Name,HA license key\nProd,none\n",
+    ] {
+        let found = opened(&[("a", vms), ("b", hosts), ("c", other)], "");
+        let results = results(&found.plan, CheckKind::Ha);
+        assert!(!results.contains(&NoteResult::Unread), "{other}");
     }
 }
 
