@@ -45,7 +45,16 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     let (status, mut sentence) = if prediction.succeeds() {
         let all_start = prediction.restarts.iter().all(|(_, host)| host.is_some());
         let which = if all_start { "" } else { " that must restart" };
-        (Status::Ok, format!("{subject} restarts every VM{which}."))
+        // The sentence must stay true beside a failed capacity check, which counts configured memory.
+        let limit = if answers.simulator.admits_by_reservation {
+            " vSphere HA counts only reservations and overhead, so it can overcommit a host."
+        } else {
+            ""
+        };
+        (
+            Status::Ok,
+            format!("{subject} restarts every VM{which}.{limit}"),
+        )
     } else {
         let what = what_goes_wrong(cluster, prediction, &|stem| verb(1, stem));
         let status = if is_certain {

@@ -155,7 +155,7 @@ fn row(answers: &Answers, compared: &Compared) -> Row {
     let is_beyond =
         compared.agreement == Agreement::YesThoughNo && compared.proved == Verdict::Survives;
     let word = if is_beyond {
-        format!("{word} above {}", count(answers.cluster.failures.into()))
+        format!("{word} for more failures")
     } else {
         word.to_owned()
     };

@@ -9,6 +9,7 @@ mod fleet;
 mod moves;
 mod operations;
 mod platform;
+mod predicted;
 mod reason;
 mod services;
 mod verdict;

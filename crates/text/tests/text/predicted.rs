@@ -1,0 +1,29 @@
+//! The sentence for what the scheduler does after one failure.
+
+use headroom::cluster::HostIndex;
+use headroom::model::{Plan, PlatformId};
+use headroom::report::predicted::predicted;
+use test_support::plain::plain;
+
+use crate::answers;
+
+fn after_first_host_fails(plan: &Plan) -> String {
+    let answers = answers(plan);
+    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    let prediction = answers
+        .simulator
+        .predict(cluster, placement, &[HostIndex(0)]);
+    predicted(&answers, &prediction).unwrap().sentence
+}
+
+#[test]
+fn a_vsphere_restart_does_not_promise_that_the_vms_fit() {
+    let mut full = plain(&[64, 64, 64], &[(40, 0), (40, 1), (40, 2)]);
+    full.platform = PlatformId::Vsphere8;
+    let sentence = after_first_host_fails(&full);
+    assert!(sentence.contains("restarts every VM."), "{sentence}");
+    assert!(sentence.contains("only reservations"), "{sentence}");
+
+    let sentence = after_first_host_fails(&plain(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)]));
+    assert!(sentence.ends_with("restarts every VM."), "{sentence}");
+}
