@@ -146,6 +146,15 @@ async function controlsOnPaper(page) {
   return controls.evaluateAll((found) => found.map((control) => control.outerHTML));
 }
 
+/** The headers of the tables that exceed their frame on A4, which is 182 mm wide between its margins. */
+async function tablesWiderThanPaper(page) {
+  await page.emulateMedia({ media: 'print' });
+  await page.setViewportSize({ width: 688, height: 1_017 });
+  return page.locator('table').evaluateAll((tables) =>
+    tables.filter((table) => table.offsetWidth > table.parentElement.clientWidth + 1).map((table) => table.tHead.innerText),
+  );
+}
+
 test('the summary has one page, and the full report has every result and no controls', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const summary = await printed(page, 'short');
@@ -158,7 +167,7 @@ test('the summary has one page, and the full report has every result and no cont
   await page.emulateMedia({ media: null });
 
   const pages = await printed(page, 'report');
-  assert.ok(pages.length >= 4 && pages.length <= 26, `${pages.length} pages`);
+  assert.ok(pages.length >= 4 && pages.length <= 24, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
   for (const heading of ['Simulate', 'All combinations', 'Outage time', 'Growth', 'Storage', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed', 'Moves']) {
@@ -180,8 +189,9 @@ test('the summary has one page, and the full report has every result and no cont
   const rows = await page.getByRole('table', { name: /^All VMs/ }).locator('tbody tr').allInnerTexts();
   assert.equal(rows.length, 120);
   assert.deepEqual(rows.filter((row) => !text.includes(row.trim().replace(/\s+/g, ' '))), []);
-  assert.doesNotMatch(text, /of 120 rows/);
+  assert.doesNotMatch(text, /of 120 rows|Click a host/);
   assert.deepEqual(await controlsOnPaper(page), []);
+  assert.deepEqual(await tablesWiderThanPaper(page), []);
   assert.deepEqual(problems, []);
 });
 

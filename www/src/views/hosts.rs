@@ -96,12 +96,12 @@ fn status(page: Page<'_>, fallout: Option<&Fallout>) -> Html {
     );
     html! {
         <div key={title.clone()}>
-            <h2 title={title.clone()}>{ title }</h2>
+            <h2 class={fallout.is_none().then_some("no-print")} title={title.clone()}>{ title }</h2>
             <div class="sim-actions">
                 if fallout.is_some_and(|fallout| fallout.is_beyond_target) { { beyond_target() } }
                 // The address can also name hosts that are not in service, which cannot fail.
                 if page.model.look.failed.is_empty() {
-                    <span class="soft">{ "You can fail several hosts." }</span>
+                    <span class="soft no-print">{ "You can fail several hosts." }</span>
                 } else {
                     { restore_button(page.dispatch) }
                 }
