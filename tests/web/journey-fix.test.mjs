@@ -79,15 +79,34 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
   await truncated.page.getByText(/proposed change in the link is incomplete/).waitFor();
   assert.match(await verdictOf(truncated.page).innerText(), /^Not safe/);
 
-  // Pasting the link opens today's plan.
+  // Pasting the link opens the plan with its proposal.
   const pasted = await openPage(recipient.page.context(), served);
   await pasted.page.evaluate((text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, served.url + hash);
-  await verdictOf(pasted.page).getByText('Not safe').waitFor();
+  await pasted.page.getByRole('heading', { name: 'Add one 2 TiB host' }).waitFor();
+  assert.deepEqual([await statusOf(pasted.page, 'Today'), await statusOf(pasted.page, 'After this change')], ['Not safe', after]);
+
+  // The proposal of a refused link is not read for the plan that stays open.
+  const refused = await openPage(recipient.page.context(), served);
+  await refused.page.evaluate((to) => {
+    location.hash = to;
+  }, hash.replace(/.{8}&proposal=/, '&proposal='));
+  await refused.page.getByRole('button', { name: 'Dismiss this message' }).waitFor();
+  await settled(refused.page);
+  assert.match(await verdictOf(refused.page).innerText(), /^Safe/);
+  assert.doesNotMatch(await refused.page.locator('body').innerText(), /proposed change|After this change/i);
   assert.deepEqual([...problems, ...recipient.problems], []);
+});
+
+test('the summary says why vSphere passes the restart check although a VM does not fit', async (t) => {
+  const plan = { ...plain([64, 64, 64], [[40, 0], [40, 1], [40, 2]]), platform: 'vsphere-8' };
+  const { page, problems } = await openCluster(t, await servePage(t), plan);
+  await openView(page, 'short');
+  assert.match(await onePage(page), /The restart check passes\. vSphere HA admits every VM, counting only reservations/);
+  assert.deepEqual(problems, []);
 });
 
 test('a preview survives a reload, follows undo, and changes the plan only when it is marked as done', async (t) => {

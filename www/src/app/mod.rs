@@ -147,7 +147,10 @@ fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
         Gesture::Undo => dispatch.emit(Action::Undo),
         Gesture::Redo => dispatch.emit(Action::Redo),
         Gesture::Dropped(files) => open_files(&files, dispatch),
-        Gesture::Pasted(text) => dispatch.emit(Action::open_text(&text, "the pasted text")),
+        Gesture::Pasted(text) => match address::with_proposal(&text) {
+            Some(fragment) => address::enter(fragment),
+            None => dispatch.emit(Action::open_text(&text, "the pasted text")),
+        },
         Gesture::Go(letter) => {
             if let Some(route) = ROUTES.iter().find(|route| route.letter == Some(letter)) {
                 dispatch.emit(Action::Look(address::look().with_view(route.key)));

@@ -120,6 +120,23 @@ pub fn link(shared: &str) -> String {
     format!("{}#{}", page(), address.fragment())
 }
 
+/// The fragment of a text that is one link to a plan with a proposed change.
+pub fn with_proposal(text: &str) -> Option<&str> {
+    let text = text.trim();
+    let (_, fragment) = text.split_once('#')?;
+    let address = Address::parse(fragment);
+    let is_one_link = !text.contains(char::is_whitespace);
+    (is_one_link && address.plan.is_some() && address.proposal.is_some()).then_some(fragment)
+}
+
+/// Opens a fragment as if the user had entered it in the address bar.
+pub fn enter(fragment: &str) {
+    if let Some(window) = web_sys::window() {
+        // Only a sandboxed frame refuses this, and then the page stays as it is.
+        let _ = window.location().set_hash(fragment);
+    }
+}
+
 /// The text of a proposal that has to be opened. Otherwise the address keeps the open proposal,
 /// unless it has a new plan.
 pub fn new_proposal(has_new_plan: bool) -> Option<String> {
@@ -238,7 +255,17 @@ pub fn show(look: &Look) {
 
 #[cfg(test)]
 mod tests {
-    use super::Address;
+    use super::{Address, with_proposal};
+
+    #[test]
+    fn only_a_single_link_with_a_plan_and_a_proposal_is_entered() {
+        let fragment = "1eJx&proposal=1.2b&/preview";
+        let link = format!(" https://example.com/#{fragment}\n");
+        assert_eq!(with_proposal(&link), Some(fragment));
+        for other in ["#1eJx&/preview", "#proposal=1.2b", "Name\n#1&proposal=2"] {
+            assert_eq!(with_proposal(other), None, "{other}");
+        }
+    }
 
     #[test]
     fn every_part_of_an_address_may_be_missing() {
