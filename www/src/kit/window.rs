@@ -2,7 +2,7 @@
 //!
 //! Spacers of about the same height replace the other rows. New rows render as plain text until
 //! scrolling stops, because inputs take a browser four times as long. When the list scrolls by more
-//! than its height at a time, only the visible rows render, and their elements are reused.
+//! than ten rows at a time, only the visible rows render, and their elements are reused.
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -45,7 +45,7 @@ struct Sight {
     first: usize,
     /// How many rows there is room for.
     room: usize,
-    /// Whether the list is scrolled by more than its height at a time.
+    /// Whether the list is scrolled by more than a block, or its height, at a time.
     flies: bool,
 }
 
@@ -118,7 +118,7 @@ impl Window {
         self.flies().then(|| row - self.rows().start)
     }
 
-    /// Whether the list is scrolled by more than its height at a time.
+    /// Whether the list is scrolled by more than a block, or its height, at a time.
     pub fn flies(&self) -> bool {
         self.sight.flies
     }
@@ -152,7 +152,7 @@ impl Window {
         let room = (f64::from(list.client_height()) / HEIGHT).ceil() as usize;
         // Whole rows stay: one of them may have the focus, and be what was scrolled to.
         let is_whole = first < self.whole.end && self.whole.start <= first + room;
-        let flies = first.abs_diff(self.last_seen.replace(first)) > room && !is_whole;
+        let flies = first.abs_diff(self.last_seen.replace(first)) > room.min(BLOCK) && !is_whole;
         let now = Sight { first, room, flies };
         if now.rows(self.length) != drawn {
             self.sight.set(now);

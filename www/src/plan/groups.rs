@@ -108,7 +108,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     html! {
         <Card {title} {subtitle} {actions} class="groups">
             if !found.is_empty() {
-                { heads(groups, &inputs.dispatch) }
+                { heads(groups, window.scrolls(), &inputs.dispatch) }
             }
             <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"), window.flies().then_some("flies"))} onscroll={window.onscroll()}
                 onkeydown={|event: KeyboardEvent| grid::follow_key(&event)}
@@ -157,8 +157,9 @@ fn totals(groups: Groups, plan: &Plan) -> (String, String) {
     )
 }
 
-/// The column headers. Those of the editable columns sort the rows.
-fn heads(groups: Groups, dispatch: &Callback<Action>) -> Html {
+/// The column headers. Those of the editable columns sort the rows. Above a long list they leave space
+/// for its scroll bar.
+fn heads(groups: Groups, is_long: bool, dispatch: &Callback<Action>) -> Html {
     let last = match groups {
         Groups::Hosts => "Cores",
         Groups::Vms => "vCPUs",
@@ -174,7 +175,7 @@ fn heads(groups: Groups, dispatch: &Callback<Action>) -> Html {
     let titles = ["Name", "Count", "Memory", last];
     let heads = groups.columns().into_iter().zip(titles).enumerate();
     html! {
-        <div class="row-heads" data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
+        <div class={classes!("row-heads", is_long.then_some("is-long"))} data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
             { for heads.map(head) }
             { for summary_headers(groups).map(|title| html! { <span class="row-fact">{ title }</span> }) }
         </div>
