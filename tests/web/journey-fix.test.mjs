@@ -97,7 +97,8 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
   await refused.page.getByRole('button', { name: 'Dismiss this message' }).waitFor();
   await settled(refused.page);
   assert.match(await verdictOf(refused.page).innerText(), /^Safe/);
-  assert.doesNotMatch(await refused.page.locator('body').innerText(), /proposed change|After this change/i);
+  assert.doesNotMatch(await refused.page.locator('body').innerText(), /proposed change/i);
+  assert.equal(await region(refused.page, 'After this change').count(), 0);
   assert.deepEqual([...problems, ...recipient.problems], []);
 });
 

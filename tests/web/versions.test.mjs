@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, openView, servePage } from './harness.mjs';
+import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, openView, servePage, verdictOf, viewOf } from './harness.mjs';
 
 const PLAN = 'headroom.plan.v1';
 const HOSTS = { hash: '#/plan' };
@@ -196,6 +196,18 @@ test('two tabs of one plan put their changes together, and what both have change
   for (let step = 0; step < 4; step += 1) await first.getByRole('button', { name: 'Undo' }).click();
   await shows(first, '#host-0-hosts---memoryMib', '96 GiB');
   await shows(first, '#host-0-hosts---cores', '48');
+});
+
+test('a tab on its first visit stays on the start page, and leaves the plan of another tab alone', async (t) => {
+  const served = await servePage(t);
+  const context = await launchBrowser(t);
+  const start = (await openPage(context, served, { hash: '' })).page;
+  const editor = (await openPage(context, served, HOSTS)).page;
+  await name(editor).fill('Edited elsewhere');
+  await start.getByText('Another tab has saved its plan in this browser.').waitFor();
+  await viewOf(start, 'start').waitFor();
+  assert.equal(await verdictOf(start).count(), 0);
+  assert.equal(JSON.parse(await stored(start)).name, 'Edited elsewhere');
 });
 
 test('every plan has its place by its name, with what it was earlier', async (t) => {
