@@ -7,6 +7,7 @@ use headroom::model::Plan;
 use headroom::readiness::{self, Finding, Severity, State};
 use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
+use headroom::report::readiness::scorecard;
 use headroom::report::{Loss, rules, services};
 use headroom::rules::{Agreement, Compared};
 use headroom::survival::storage::Pool;
@@ -92,6 +93,8 @@ pub struct CheckReadiness;
 pub struct Checklist {
     /// The checks by area, and within it by severity.
     pub items: Vec<ChecklistItem>,
+    /// The number of checks in each state, for each area.
+    pub areas: Shared<Table>,
     /// Codes that the plan answers but that no check has.
     pub unknown_codes: Vec<String>,
     /// The downtime of each service, if the plan has any.
@@ -136,6 +139,7 @@ impl Ask for CheckReadiness {
         let unknown = readiness::unknown_codes(plan).into_iter();
         Some(Checklist {
             items: findings.into_iter().map(|one| item(plan, one)).collect(),
+            areas: Shared::new(scorecard(analysis.readiness())),
             unknown_codes: unknown.map(|code| code.to_string()).collect(),
             services: services::services(plan, answers)
                 .map(|table| Shared::new(short_names::table(plan, table))),

@@ -127,8 +127,8 @@ fn unknown(plan: &Plan) -> Option<String> {
     })
 }
 
-/// The number of checks in each state, by level.
-fn scorecard(findings: &[Finding]) -> Table {
+/// The number of checks in each state, by area.
+pub fn scorecard(findings: &[Finding]) -> Table {
     const STATES: [&str; 5] = ["Area", "Passed", "Failed", "Accepted", "Unanswered"];
     let rows = Level::ALL.into_iter().map(|level| {
         let number = |is: fn(&State) -> bool| {

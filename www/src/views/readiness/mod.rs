@@ -103,6 +103,7 @@ fn Results(props: &ResultsProps) -> Html {
             if !settled.is_empty() {
                 <Folded title="Passed checks and accepted risks">{ by_area(props, &settled) }</Folded>
             }
+            <Folded title="Number of checks in each area"><DataTable table={checklist.areas.clone()} /></Folded>
             { requested.state() }
         </div>
     }
