@@ -196,7 +196,7 @@ fn HostButtons(props: &ButtonsProps) -> Html {
     let moving =
         carrying.prompt(|host| bar_of(host).map_or_else(String::new, |bar| bar.name.clone()));
     let hint = match props.plan {
-        Some(_) => "Drag a VM to another host to move it, or press M on a host.",
+        Some(_) => "Drag a VM to move it, or press M on a host.",
         None => "Click a failed host to restore it.",
     };
     let description = pointed
