@@ -7,7 +7,7 @@ use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::report::failure::{failure, left_over_memory};
 use headroom::report::hosts::load;
-use headroom::report::predicted;
+use headroom::report::predicted::{self, BY_RESERVATION};
 use headroom::report::words::exact_memory;
 use headroom::scheduler::{Evidence, PredictionKind};
 use headroom::survival::{FailureOutcome, Verdict, VmOutcome};
@@ -24,8 +24,6 @@ const ANY_ORDER: &str =
     "The VMs restart in any order. The chart shows one possible choice of hosts.";
 const UNKNOWN_HOSTS: &str =
     "The choice of hosts cannot be predicted, so the chart repeats the plan that fits.";
-const BY_RESERVATION: &str =
-    "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
 
 /// The load of each host.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -293,9 +291,9 @@ fn scheduler<'a>(simulation: &Simulation<'a>, outcome: &FailureOutcome) -> (Rest
         && !simulation.is_beyond_target(&outcome.failed);
     if is_guaranteed && table.is_some() && is_arbitrary {
         detail = ANY_ORDER.to_owned();
-    }
-    if answers.simulator.admits_by_reservation {
-        detail = format!("{detail} {BY_RESERVATION}");
+        if answers.simulator.admits_by_reservation {
+            detail = format!("{detail} {BY_RESERVATION}");
+        }
     }
     let restarts = Restarts {
         finding: simulation.scheduled(outcome.standing, outcome.verdict, Some(&prediction)),

@@ -138,6 +138,8 @@ pub struct Answered {
     pub refutation: Vec<Block>,
     /// Where the tested placement comes from.
     pub basis: String,
+    /// Whether HA counts a VM's reservation instead of its memory, as on vSphere.
+    pub admits_by_reservation: bool,
     /// What can be done with the planned placement.
     pub offer: PlacementOffer,
     /// What each host carries now.
@@ -213,6 +215,7 @@ impl Answered {
             placement: placement(answers),
             refutation: refuted,
             basis: basis(cluster, answers.basis),
+            admits_by_reservation: answers.simulator.admits_by_reservation,
             offer: offer(answers),
             hosts: Shared::new(Hosts::new(plan, answers, &answers.placement)),
             times: Shared::new(times::in_short(plan, &answers.migration)),

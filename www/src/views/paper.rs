@@ -1,7 +1,7 @@
 //! The printable one-page report and the full report.
 
 use headroom::base::words::counted;
-use headroom::model::{CheckKind, PlatformId};
+use headroom::model::CheckKind;
 use headroom::report::levels::Survived;
 use headroom::{Check, CheckState, SummaryStatus};
 use yew::prelude::*;
@@ -137,10 +137,9 @@ fn risks(page: Page<'_>, answers: &Answered) -> Html {
     };
     let mut findings: Vec<String> = text.summary.concerns().map(reason).collect();
     // vSphere HA admits VMs that do not fit, which would look like a contradiction without the reason.
-    let plan = page.model.answered_plan();
-    let is_vsphere = (PlatformId::Vsphere6..=PlatformId::Vsphere9).contains(&plan.platform);
     let restart = text.summary.check(CheckKind::Restart);
-    let restart = restart.filter(|check| is_vsphere && check.state == CheckState::Pass);
+    let restart =
+        restart.filter(|check| answers.admits_by_reservation && check.state == CheckState::Pass);
     if let (Some(restart), CheckState::Fail) = (restart, text.summary.state(CheckKind::Capacity)) {
         findings.insert(1, format!("The restart check passes. {}", restart.reason()));
     }
@@ -161,6 +160,7 @@ fn risks(page: Page<'_>, answers: &Answered) -> Html {
         findings.push(text.detail.clone());
     }
     let more = findings.len().saturating_sub(MAX_FINDINGS) as u64;
+    let plan = page.model.answered_plan();
     html! {
         <ul class="report-list risks">
             { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ without_domain(plan, finding) }</li> }) }

@@ -12,6 +12,10 @@ use crate::cluster::{Cluster, HostIndex, VmIndex};
 use crate::scheduler::{Prediction, PredictionKind, RestartState};
 use crate::settings::choices::Choice;
 
+/// Why vSphere can restart a VM for which the capacity check finds no host.
+pub const BY_RESERVATION: &str =
+    "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
+
 /// A prediction in words.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PredictedText {
@@ -45,16 +49,7 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     let (status, mut sentence) = if prediction.succeeds() {
         let all_start = prediction.restarts.iter().all(|(_, host)| host.is_some());
         let which = if all_start { "" } else { " that must restart" };
-        // The sentence must stay true beside a failed capacity check, which counts configured memory.
-        let limit = if answers.simulator.admits_by_reservation {
-            " vSphere HA counts only reservations and overhead, so it can overcommit a host."
-        } else {
-            ""
-        };
-        (
-            Status::Ok,
-            format!("{subject} restarts every VM{which}.{limit}"),
-        )
+        (Status::Ok, format!("{subject} restarts every VM{which}."))
     } else {
         let what = what_goes_wrong(cluster, prediction, &|stem| verb(1, stem));
         let status = if is_certain {
@@ -70,6 +65,9 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     if moved > 0 {
         let vms = counted(moved, "running VM", "running VMs");
         sentence += &format!(" It also moves {vms}.");
+    }
+    if answers.simulator.admits_by_reservation {
+        sentence += &format!(" {BY_RESERVATION}");
     }
     Some(PredictedText { status, sentence })
 }

@@ -22,7 +22,7 @@ fn a_vsphere_restart_does_not_promise_that_the_vms_fit() {
     full.platform = PlatformId::Vsphere8;
     let sentence = after_first_host_fails(&full);
     assert!(sentence.contains("restarts every VM."), "{sentence}");
-    assert!(sentence.contains("only reservations"), "{sentence}");
+    assert!(sentence.contains("by its reservation"), "{sentence}");
 
     let sentence = after_first_host_fails(&plain(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)]));
     assert!(sentence.ends_with("restarts every VM."), "{sentence}");
