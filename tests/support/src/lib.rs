@@ -25,9 +25,14 @@ pub mod sentences;
 pub mod sites;
 pub mod tables;
 pub mod three;
+#[cfg(not(target_family = "wasm"))]
+mod tools;
 pub mod valid_plans;
 pub mod votes;
 pub mod wording;
+
+#[cfg(not(target_family = "wasm"))]
+pub use tools::{find_tool, require_tool};
 
 /// The root of the repository.
 pub const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");

@@ -105,8 +105,7 @@ fn accepts(folder: &Folder, plan: &Plan, placement: &str, restarts: &str) -> boo
 
 #[test]
 fn others_accept_placements_and_reject_false_ones() {
-    if Command::new("python3").arg("--version").output().is_err() {
-        println!("There is no python3 here: NOTHING WAS CHECKED.");
+    if !test_support::require_tool("python3") {
         return;
     }
     let folder = Folder::new("placements");
