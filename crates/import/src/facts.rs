@@ -63,6 +63,8 @@ type Edit = dyn Fn(&mut Plan) + Send + Sync + UnwindSafe + RefUnwindSafe;
 pub(crate) struct Fact {
     pub(crate) origin: Origin,
     pub(crate) scope: Scope,
+    /// Whether it only notes that an export cannot contain something.
+    pub(crate) is_gap: bool,
     pub(crate) edit: Box<Edit>,
 }
 

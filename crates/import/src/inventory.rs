@@ -174,6 +174,8 @@ pub(crate) struct Inventory {
     pub(crate) undescribed: Option<Problem>,
     /// VMs that a list without memory names.
     pub(crate) without_memory: Vec<String>,
+    /// Those of them with a vCPU count, which can complete a collected VM.
+    pub(crate) vcpu_rows: Vec<VmRecord>,
     /// Columns that may say which hosts are in service.
     pub(crate) unclear: Vec<Unclear>,
     /// Why the inventory cannot be opened; `None`: it can.
@@ -181,6 +183,16 @@ pub(crate) struct Inventory {
 }
 
 impl Inventory {
+    /// The file and sheet of the list with this number, for messages.
+    pub(crate) fn source_of(&self, list: usize) -> String {
+        let table = list.checked_sub(1).and_then(|index| self.tables.get(index));
+        let table = table.filter(|table| !table.place.is_empty());
+        table.map_or_else(
+            || format!("table {}", list.max(1)),
+            |table| table.place.clone(),
+        )
+    }
+
     /// The short names of the hosts that some VMs name: by their names, or by what their tool calls them.
     pub(crate) fn hosts_of<'v>(&self, vms: impl Iterator<Item = &'v VmRecord>) -> BTreeSet<String> {
         let called = vms.flat_map(|vm| &vm.vm.current_hosts);

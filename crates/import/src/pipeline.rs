@@ -61,13 +61,13 @@ const TRANSFORMS: &[Transform] = &[
     |it, input| it.join_hosts(input.of(RowKind::HostFacts), &mut input.steps.borrow_mut()),
     |it, input| it.flag_nonmembers(input.of(RowKind::HostFacts)),
     |it, _| it.weigh_remarks(),
-    // No record from a table is added or removed from here on.
+    // No record from a table is added or removed by the next five steps.
     |it, input| rules::add(it, input.of(RowKind::Rules).collect()),
     |it, input| kubernetes::add(it, input.tables),
     |it, input| unread_columns::flag(it, input.tables, input.lists),
     |it, _| nutanix::record_controllers(it),
     |it, input| vendors::finish(it, input.lists),
-    // Collected clusters are complete, so no step above applies to them.
+    // No step above applies to collected clusters. They absorb the rows that describe them.
     |it, input| it.add_collected(&input.sources.collected, input.options),
     // Last, because every step above can name a cluster.
     |it, _| it.forget_clusters_of_guests(),

@@ -184,6 +184,12 @@ impl Problems {
         self.kept.retain(|one| !codes.contains(&one.problem.code.0));
     }
 
+    /// Withdraws the problems with a code that concern one half.
+    pub(crate) fn take_back_from(&mut self, half: Half, code: u16) {
+        self.kept
+            .retain(|one| one.problem.code.0 != code || one.half != Some(half));
+    }
+
     /// Records a problem for which there is no plan at all. Only the first one is kept.
     pub(crate) fn refuse(&mut self, problem: Problem) {
         self.refusal.get_or_insert(problem);

@@ -272,6 +272,19 @@ pub(crate) fn vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord,
     })
 }
 
+/// The VM of a row that has a name and vCPUs, in a table without memory.
+pub(crate) fn vm_without_memory(entry: &Entry<'_>) -> Option<VmRecord> {
+    let mut vm = VmGroup::new(entry.text(Column::Name)?, Memory::ZERO, vcpus(entry).ok()??);
+    vm.current_hosts
+        .extend(entry.text(Column::CurrentHost).map(str::to_owned));
+    Some(VmRecord {
+        cluster: cluster_name(entry),
+        line: entry.line(),
+        list: entry.list().number,
+        ..VmRecord::from(vm)
+    })
+}
+
 /// Whether a VM is a part of its platform that lives and dies with its host: the agents of vSphere's
 /// cluster services, and the controllers of Nutanix' storage.
 fn is_agent(name: &str) -> bool {

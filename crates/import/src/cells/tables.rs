@@ -209,6 +209,7 @@ impl Inventory {
             &mut self.problems,
         );
         list.number = self.tables.len();
+        let mark = self.problems.mark();
         match lacks(&list, kind) {
             Some(problem) if kind == RowKind::Hosts && says_states(&list) => {
                 self.refusal.get_or_insert(problem);
@@ -218,13 +219,23 @@ impl Inventory {
             Some(problem) if problem.severity == Severity::Error => {
                 // Lists of disks or snapshots name VMs, too: that matters if no other list has them.
                 self.undescribed.get_or_insert_with(|| problem.clone());
+                self.refuse(problem.clone(), left_out(problem));
                 if kind == RowKind::Vms {
                     let names = list.entries().filter_map(|entry| entry.text(Column::Name));
                     self.without_memory.extend(names.map(str::to_owned));
+                    self.vcpu_rows.extend(
+                        list.entries()
+                            .filter_map(|entry| records::vm_without_memory(&entry)),
+                    );
+                    self.problems.attribute_to_half(mark, Half::Vms);
                 }
-                return self.refuse(problem.clone(), left_out(problem));
+                return;
             }
-            lacking => lacking.into_iter().for_each(|one| self.problems.push(one)),
+            Some(problem) => {
+                self.problems.push(problem);
+                self.problems.attribute_to_half(mark, Half::Hosts);
+            }
+            None => {}
         }
         let (first, first_vm) = (self.hosts.len(), self.vms.len());
         let has_count = list.has(Column::Count);

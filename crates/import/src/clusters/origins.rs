@@ -9,7 +9,7 @@ use crate::clusters::cluster::{ClusterKind, ClusterName};
 use crate::facts::{Fact, Finding, Issue, Origin, Scope};
 use crate::headers::header::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::model::{ImportNote, Plan};
+use crate::model::{ImportNote, NoteResult, Plan};
 
 impl HostRecord {
     pub(crate) fn origin(&self) -> Origin {
@@ -59,13 +59,19 @@ impl Inventory {
         self.facts.push(Fact {
             origin,
             scope: Scope::All,
+            is_gap: false,
             edit: Box::new(edit),
         });
     }
 
     /// Adds a note to the plan of a cluster, without a warning.
     pub(crate) fn note(&mut self, origin: Origin, note: ImportNote) {
-        self.set(origin, move |plan| plan.import_notes.push(note.clone()));
+        self.facts.push(Fact {
+            origin,
+            scope: Scope::All,
+            is_gap: note.result == NoteResult::NotExported,
+            edit: Box::new(move |plan| plan.import_notes.push(note.clone())),
+        });
     }
 
     /// The origins of the hosts or VMs of a list, without repeats.

@@ -7,8 +7,8 @@ use crate::cells::states::worse;
 use crate::clusters::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::model::{HostGroup, Power, VmGroup};
-use crate::report::listed;
-use crate::units::{DiskSpace, Memory};
+use crate::report::first_few;
+use crate::units::{DiskSpace, Memory, shown};
 use headroom_document::code;
 
 fn place_of(cluster: &ClusterName) -> String {
@@ -129,14 +129,19 @@ impl Inventory {
         }
     }
 
+    /// A host or VM with the two tables that disagree about it.
+    fn conflict(&self, name: &str, lists: [usize; 2]) -> String {
+        let [one, other] = lists.map(|list| self.source_of(list));
+        format!("{} ({one} and {other})", shown(name))
+    }
+
     fn warn_about_conflicts(&mut self, names: &[String], what_counts: &str) {
         if !names.is_empty() {
-            let names: Vec<&str> = names.iter().map(String::as_str).collect();
             self.problems.warn_input(
                 code::DUPLICATE_NAME,
                 format!(
                     "The tables have conflicting values for {}. {what_counts}.",
-                    listed(&names)
+                    first_few(names)
                 ),
                 "Import only the newest table.",
             );
@@ -162,7 +167,7 @@ impl Inventory {
                     known.ha_state = known.ha_state.or(vm.ha_state);
                     known.is_protected = known.is_protected.or(vm.is_protected);
                     if take_newer(&mut known.vm, vm.vm) {
-                        unlike.push(known.vm.name.clone());
+                        unlike.push(self.conflict(&known.vm.name, [known.list, vm.list]));
                     }
                 }
                 _ => {
@@ -215,7 +220,7 @@ impl Inventory {
             match known.and_then(|at| hosts.get_mut(at)) {
                 Some(known) => {
                     if agree(&mut known.host, &host.host) {
-                        unlike.push(known.host.name.clone());
+                        unlike.push(self.conflict(&known.host.name, [known.list, host.list]));
                     }
                 }
                 None => {

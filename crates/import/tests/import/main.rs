@@ -21,6 +21,7 @@ mod languages;
 mod left_out;
 mod list;
 mod meant;
+mod merging;
 mod named;
 mod nothing_lost;
 mod one_name;

@@ -42,10 +42,10 @@ pub(crate) const LOCAL_IMAGE: Finding = (
     NoteResult::Unread,
     "These VMs have an ISO image from local storage attached, and start only on nodes with that file: {}.",
 );
-const NO_SIZE: Finding = (
+const TOO_MANY: Finding = (
     CheckKind::Inventory,
     NoteResult::Unread,
-    "These VMs have no memory size in the inventory and are left out: {}.",
+    "These VMs exceed the import limit and are left out: {}.",
 );
 const NO_HOST: Finding = (
     CheckKind::Rules,
@@ -59,7 +59,7 @@ const EQUAL_PREFERENCES: Finding = (
 );
 
 /// One cluster of an inventory.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Collected {
     /// An empty name means a standalone host.
     pub(crate) name: ClusterName,
@@ -103,6 +103,11 @@ impl Collected {
         }
     }
 
+    /// Whether the name is one that readers use if the input has none.
+    pub(super) fn has_default_name(&self) -> bool {
+        ["Pacemaker", "Pool", "Proxmox VE"].contains(&self.name.name.as_str())
+    }
+
     /// Adds a host. A name that is taken gets a number.
     pub(crate) fn add_host(&mut self, id: &str, mut host: HostGroup) -> Result<(), Problem> {
         if self.plan.hosts.len() >= limits::HOSTS {
@@ -121,11 +126,11 @@ impl Collected {
         Ok(())
     }
 
-    /// Adds a VM that runs on the host with this id, and returns its index. A VM without memory is left out.
+    /// Adds a VM that runs on the host with this id, and returns its index. Unknown sizes are zero.
     pub(crate) fn add_vm(&mut self, id: &str, host: &str, mut vm: VmGroup) -> Option<usize> {
         vm.name = name_or(&vm.name, id);
-        if vm.memory.assigned() == Memory::ZERO || self.plan.vms.len() >= limits::ROWS {
-            self.flag(NO_SIZE, &vm.name);
+        if self.plan.vms.len() >= limits::ROWS {
+            self.flag(TOO_MANY, &vm.name);
             return None;
         }
         if self.vms.contains_key(id) {
@@ -305,12 +310,17 @@ impl Collected {
                 .any(|note| note.check == check)
     }
 
-    /// Turns the findings into notes and warnings.
-    pub(crate) fn report(&mut self) {
+    /// Turns the findings into notes.
+    pub(super) fn note_findings(&mut self) {
         for ((check, result, text), names) in std::mem::take(&mut self.findings) {
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
             self.note(check, result, &text.replace("{}", &listed(&names)));
         }
+    }
+
+    /// Turns the findings into notes and warnings.
+    pub(crate) fn report(&mut self) {
+        self.note_findings();
         let warning = |vms: &BTreeSet<usize>, code: u16, what: &str, action: &str| {
             let names: Vec<&str> = vms
                 .iter()

@@ -9,6 +9,7 @@ mod envelope;
 pub(crate) mod fields;
 mod govc;
 mod hyperv;
+mod merge;
 mod pacemaker;
 pub(crate) mod proxmox;
 pub(crate) mod proxmox_storage;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Collected;
+use super::merge::merge;
 use crate::facts::Origin;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
 use crate::model::{CheckKind, NoteResult, PlacementRule, Plan};
@@ -12,19 +13,23 @@ use crate::units::shown;
 impl Inventory {
     /// Adds clusters, each with the name of its file.
     pub(crate) fn add_collected(&mut self, clusters: &[(String, Collected)], options: &Options) {
-        let Some((first_file, first)) = clusters.first() else {
+        let Some((_, first)) = clusters.first() else {
             return;
         };
+        let clusters = merge(self, clusters);
+        if self.hosts.is_empty() && self.vms.is_empty() {
+            // The tables describe only collected clusters, whose files have what the tables lack.
+            self.facts.retain(|fact| !fact.is_gap);
+            self.platform = None;
+            self.named_platform.take_if(|_| first.is_version_known);
+        }
         self.platform = self.platform.or(Some(first.plan.platform));
         if first.is_version_known {
             self.named_platform = self.named_platform.or(Some(first.plan.platform));
         }
-        let has_several_files = clusters.iter().any(|(file, _)| file != first_file);
-        for (file, cluster) in clusters {
-            let mut name = cluster.name.clone();
-            if has_several_files && name.source.is_empty() {
-                name.source.clone_from(file);
-            }
+        for merged in clusters {
+            let (file, cluster) = (&merged.file, &merged.cluster);
+            let name = cluster.name.clone();
             self.tables.push(TableRecord {
                 place: shown(file),
                 what: format!(
@@ -35,13 +40,15 @@ impl Inventory {
                 ..TableRecord::default()
             });
             self.hosts
-                .extend(cluster.plan.hosts.iter().map(|host| HostRecord {
-                    cluster: name.clone(),
-                    has_cluster_column: true,
-                    cores_assumed: cluster.has_only_threads && host.cores > 0,
-                    hides_processor: cluster.hides_processor,
-                    ..HostRecord::from(host.clone())
-                }));
+                .extend(cluster.plan.hosts.iter().zip(merged.cores_assumed).map(
+                    |(host, cores_assumed)| HostRecord {
+                        cluster: name.clone(),
+                        has_cluster_column: true,
+                        cores_assumed,
+                        hides_processor: cluster.hides_processor,
+                        ..HostRecord::from(host.clone())
+                    },
+                ));
             let rules: BTreeMap<&String, &PlacementRule> = cluster
                 .plan
                 .rules
@@ -61,6 +68,12 @@ impl Inventory {
                     .collect();
                 self.vms.push(record);
             }
+            for mut record in merged.additional_vms {
+                record.cluster = name.clone();
+                // An HA state on one record would mark all records without one as unprotected.
+                record.vm.highly_available &= record.ha_state.take() != Some(false);
+                self.vms.push(record);
+            }
             let host = cluster.plan.hosts.first().map(|host| host.name.clone());
             let origin = Origin {
                 cluster: name,
@@ -68,6 +81,9 @@ impl Inventory {
                 file: String::new(),
             };
             self.add_findings(&origin, cluster);
+            for (warning, note) in merged.warnings {
+                self.problems.push_for(origin.clone(), warning, note);
+            }
             if let Some(is_enabled) = cluster.plan.policy.ha_enabled {
                 self.set_ha(origin.clone(), is_enabled);
             }

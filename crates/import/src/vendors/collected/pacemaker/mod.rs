@@ -18,14 +18,12 @@ use super::cluster::VM_IS_DOWN;
 use super::corosync::Corosync;
 use super::envelope::Envelope;
 use crate::base::problem::Problem;
-use crate::model::CheckKind::{Capacity, Cpu, Ha, Inventory, Quorum, Restart};
+use crate::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Restart};
 use crate::model::NoteResult::{Failed, NotExported, Unread};
 use crate::model::{
     HostGroup, HostState, PlatformId, Power, Priority, QuorumRule, Scheduler, VmGroup, VmOverhead,
 };
-use crate::report::refusal;
 use crate::units::{CpuRatio, Memory};
-use headroom_document::code;
 use resources::Primitive;
 use status::Status;
 use values::Values;
@@ -78,7 +76,7 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
         .iter()
         .filter(|one| one.is_vm && one.is_single())
         .collect();
-    let memory = memory_attribute(&nodes, &vms)?;
+    let memory = memory_attribute(&nodes, &vms);
     let status = status::read(&cib);
     if status.is_none() {
         cluster.note(
@@ -87,7 +85,7 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
             "The CIB has no status section, so node states and current hosts are unknown.",
         );
     }
-    add_hosts(&mut cluster, &nodes, &vms, memory, status.as_ref())?;
+    add_hosts(&mut cluster, &nodes, memory, status.as_ref())?;
     add_vms(&mut cluster, &nodes, &vms, memory, status.as_ref());
     let status = status.unwrap_or_default();
     let unhealthy = health::banned_hosts(&mut cluster, &options, &nodes, &status);
@@ -150,7 +148,7 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
 }
 
 /// Chooses the attribute that VMs have, preferring one that nodes have too.
-fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> Result<&'static str, Problem> {
+fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str {
     let on_nodes = |name: &&str| {
         nodes
             .iter()
@@ -159,31 +157,23 @@ fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> Result<&'stat
     let on_vms =
         |name: &&str| vms.is_empty() || vms.iter().any(|vm| vm.utilization.amount(name).is_some());
     let mut names = MEMORY.into_iter().filter(on_vms);
-    names.clone().find(on_nodes).or(names.next()).ok_or_else(|| {
-        refusal(
-            code::MISSING_COLUMN,
-            "The CIB has no memory utilization for its VMs.".to_owned(),
-            "Set the utilization attribute hv_memory, in MiB, on each VM and node. Then collect the CIB again.",
-        )
-    })
+    names
+        .clone()
+        .find(on_nodes)
+        .or(names.next())
+        .unwrap_or(MEMORY[0])
 }
 
 fn add_hosts(
     cluster: &mut Collected,
     nodes: &[Node<'_>],
-    vms: &[&Primitive<'_>],
     memory: &str,
     status: Option<&Status<'_>>,
 ) -> Result<(), Problem> {
-    // Without a CPU capacity, a node counts as large enough for all VMs.
-    let all_vcpus = vms
-        .iter()
-        .map(|vm| vm.utilization.amount(CPU).unwrap_or(1))
-        .fold(0, u32::saturating_add);
     for node in nodes {
         let size = Memory::from_mib(node.utilization.amount(memory).unwrap_or(0).into());
         let cores = node.utilization.amount(CPU);
-        let mut host = HostGroup::new(node.name, size, cores.unwrap_or(all_vcpus.clamp(1, 1024)));
+        let mut host = HostGroup::new(node.name, size, cores.unwrap_or(0));
         // Utilization is what is left for resources.
         host.reserve = (size > Memory::ZERO).then_some(Memory::ZERO);
         let transient = status.and_then(|status| status.online.get(node.name));
@@ -194,12 +184,18 @@ fn add_hosts(
             host.state = HostState::Offline;
         } else if is("standby") || is("maintenance") {
             host.state = HostState::Maintenance;
-        } else if cores.is_none() {
-            cluster.flag((Cpu, NotExported, "The CIB has no CPU capacity for these nodes: {}. Their cores are placeholders."), node.name);
         }
         cluster.add_host(node.name, host)?;
     }
-    cluster.plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    // Memory from a table is physical, so the platform's reserve and overhead apply to it.
+    if cluster
+        .plan
+        .hosts
+        .iter()
+        .any(|host| host.memory > Memory::ZERO)
+    {
+        cluster.plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    }
     Ok(())
 }
 
@@ -234,7 +230,7 @@ fn add_vms(
         let mut vm = VmGroup::new(
             primitive.id,
             size,
-            primitive.utilization.amount(CPU).unwrap_or(1),
+            primitive.utilization.amount(CPU).unwrap_or(0),
         );
         let own = priority(primitive);
         vm.priority = match levels.as_slice() {

@@ -1,0 +1,75 @@
+//! Handles the sizes that neither a collected file nor a table specifies. Readers leave them at zero.
+
+use super::super::cluster::Finding;
+use super::{Collected, Merged};
+use crate::inventory::Inventory;
+use crate::model::{CheckKind, HostState, NoteResult, PlatformId, VmGroup};
+use crate::report::{listed, refusal};
+use crate::units::Memory;
+use headroom_document::code;
+
+const MAX_PLACEHOLDER_CORES: u32 = 1024;
+
+const NO_MEMORY: Finding = (
+    CheckKind::Inventory,
+    NoteResult::Unread,
+    "These VMs have no memory size in the inventory and are left out: {}. Import a VM table together with it.",
+);
+const NO_CORES: Finding = (
+    CheckKind::Cpu,
+    NoteResult::NotExported,
+    "The CIB has no CPU capacity for these nodes: {}. Their cores are placeholders. Import a host table together with it.",
+);
+
+pub(super) fn handle(clusters: &mut [Merged], inventory: &mut Inventory) {
+    let mut vms = clusters.iter().flat_map(|merged| &merged.cluster.plan.vms);
+    let has_sized_vm = !inventory.vms.is_empty() || vms.any(has_memory);
+    for merged in clusters {
+        let vms = std::mem::take(&mut merged.cluster.plan.vms).into_iter();
+        let (mut sized, others): (Vec<_>, Vec<_>) = vms.partition(has_memory);
+        let names: Vec<&str> = others.iter().map(|vm| vm.name.as_str()).collect();
+        if !has_sized_vm && !names.is_empty() {
+            inventory.problems.refuse(refusal(
+                code::MISSING_COLUMN,
+                format!("No file specifies the memory of the VMs in {}: {}.", merged.source(), listed(&names)),
+                "Import it together with a table that has these names and the columns “VM, Memory (MiB), vCPUs”.",
+            ));
+        }
+        let cluster = &mut merged.cluster;
+        for name in names {
+            cluster.flag(NO_MEMORY, name);
+        }
+        for vm in &mut sized {
+            vm.vcpus = vm.vcpus.max(1);
+        }
+        cluster.plan.vms = sized;
+        if cluster.plan.platform == PlatformId::KvmPacemaker {
+            add_placeholder_cores(cluster);
+        }
+        cluster.note_findings();
+    }
+}
+
+fn has_memory(vm: &VmGroup) -> bool {
+    vm.memory.assigned() > Memory::ZERO
+}
+
+/// CPU capacity is optional in a CIB. A node without it counts as large enough for all VMs.
+fn add_placeholder_cores(cluster: &mut Collected) {
+    let vcpus = cluster
+        .plan
+        .vms
+        .iter()
+        .map(|vm| vm.vcpus)
+        .fold(0, u32::saturating_add);
+    let mut names = Vec::new();
+    for host in cluster.plan.hosts.iter_mut().filter(|host| host.cores == 0) {
+        host.cores = vcpus.clamp(1, MAX_PLACEHOLDER_CORES);
+        if host.state == HostState::InService {
+            names.push(host.name.clone());
+        }
+    }
+    for name in names {
+        cluster.flag(NO_CORES, &name);
+    }
+}

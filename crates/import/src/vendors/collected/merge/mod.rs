@@ -1,0 +1,70 @@
+//! Merges files that describe the same collected cluster.
+//!
+//! The collected file decides membership, names, placement and rules. Tables supply the values that it lacks.
+
+mod identity;
+mod missing;
+mod rows;
+mod snapshots;
+mod values;
+
+use super::Collected;
+use crate::base::problem::{Place, Problem};
+use crate::inventory::{Inventory, VmRecord};
+use crate::model::{CheckKind, NoteResult};
+use crate::units::shown;
+
+/// A collected cluster, and the warnings from merging other files into it.
+pub(super) struct Merged {
+    pub(super) file: String,
+    pub(super) cluster: Collected,
+    /// For each host, whether its logical processors count as cores.
+    pub(super) cores_assumed: Vec<bool>,
+    /// VMs of the cluster that only a table lists.
+    pub(super) additional_vms: Vec<VmRecord>,
+    /// Each warning, with the note that the plan gets for it.
+    pub(super) warnings: Vec<(Problem, Option<(CheckKind, NoteResult)>)>,
+}
+
+impl Merged {
+    fn new(file: &str, cluster: &Collected) -> Merged {
+        let hosts = cluster.plan.hosts.iter();
+        Merged {
+            file: file.to_owned(),
+            cluster: cluster.clone(),
+            cores_assumed: hosts
+                .map(|host| cluster.has_only_threads && host.cores > 0)
+                .collect(),
+            additional_vms: Vec::new(),
+            warnings: Vec::new(),
+        }
+    }
+
+    /// The file's name in messages.
+    fn source(&self) -> String {
+        match self.file.as_str() {
+            "" => "the collected inventory".to_owned(),
+            file => shown(file),
+        }
+    }
+
+    fn warn(&mut self, code: u16, cause: String, action: &str, unconfirmed: Option<CheckKind>) {
+        self.warnings.push((
+            Problem::warning(code, Place::Text, cause, action),
+            unconfirmed.map(|check| (check, NoteResult::Unread)),
+        ));
+    }
+}
+
+/// Completes the clusters, and removes the rows that describe their hosts and VMs from the inventory.
+pub(super) fn merge(inventory: &mut Inventory, files: &[(String, Collected)]) -> Vec<Merged> {
+    let mut clusters = snapshots::distinct(files);
+    let rows = rows::take(inventory, &clusters);
+    for (merged, rows) in clusters.iter_mut().zip(&rows) {
+        values::apply(merged, rows, inventory);
+        rows.add_unmatched(merged, inventory);
+    }
+    snapshots::separate(&mut clusters, inventory);
+    missing::handle(&mut clusters, inventory);
+    clusters
+}

@@ -1,0 +1,294 @@
+//! Moves table rows from the inventory to the collected clusters that they describe.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Merged;
+use super::identity::{Index, Position};
+use super::snapshots::is_same_cluster;
+use crate::clusters::cluster::ClusterName;
+use crate::inventory::{HostRecord, Inventory, Standing, VmRecord, short_name};
+use crate::model::{CheckKind, Power, member_name};
+use crate::problems::Half;
+use crate::report::listed;
+use headroom_document::{code, limits};
+
+/// The rows about one cluster.
+#[derive(Default)]
+pub(super) struct Rows {
+    /// By the index of the collected host.
+    pub(super) hosts: BTreeMap<usize, Vec<HostRecord>>,
+    /// By the index of the collected VM.
+    pub(super) vms: BTreeMap<usize, Vec<VmRecord>>,
+    /// The cluster cells of the matched hosts.
+    aliases: BTreeSet<ClusterName>,
+    unmatched_hosts: Vec<HostRecord>,
+    unmatched_vms: Vec<VmRecord>,
+    /// The table and name of rows that also match another cluster.
+    ambiguous: Vec<(usize, String)>,
+}
+
+/// Returns the rows of each cluster. Rows about other clusters stay in the inventory.
+pub(super) fn take(inventory: &mut Inventory, clusters: &[Merged]) -> Vec<Rows> {
+    let mut matcher = Matcher {
+        clusters,
+        index: Index::new(clusters),
+        rows: clusters.iter().map(|_| Rows::default()).collect(),
+    };
+    matcher.take_hosts(inventory);
+    matcher.take_vms(inventory);
+    matcher.take_unmatched_hosts(inventory);
+    matcher.take_unmatched_vms(inventory);
+    matcher.rows
+}
+
+struct Matcher<'a> {
+    clusters: &'a [Merged],
+    index: Index<'a>,
+    rows: Vec<Rows>,
+}
+
+impl Matcher<'_> {
+    fn take_hosts(&mut self, inventory: &mut Inventory) {
+        for group in std::mem::take(&mut inventory.hosts) {
+            let count = group.host.count;
+            let member = |number| {
+                let mut row = group.clone();
+                (row.host.name, row.host.count) = (member_name(&group.host.name, count, number), 1);
+                row
+            };
+            if count as usize > limits::HOSTS
+                || self
+                    .index
+                    .hosts(&member(0).host.name, &group.cluster)
+                    .is_empty()
+            {
+                inventory.hosts.push(group);
+                continue;
+            }
+            for row in (0..count).map(member) {
+                let found = self.index.hosts(&row.host.name, &row.cluster);
+                if found.is_empty() {
+                    inventory.hosts.push(row);
+                } else if !row.is_only_named {
+                    self.check_ambiguity(&found, row.list, &row.host.name);
+                    for (cluster, at) in found {
+                        self.rows[cluster].aliases.insert(row.cluster.folded());
+                        self.rows[cluster]
+                            .hosts
+                            .entry(at)
+                            .or_default()
+                            .push(row.clone());
+                    }
+                }
+            }
+        }
+        let unlisted = &mut inventory.unlisted_hosts;
+        unlisted.retain(|name| self.index.hosts(name, &ClusterName::default()).is_empty());
+    }
+
+    fn take_vms(&mut self, inventory: &mut Inventory) {
+        let other_hosts = inventory.hosts.iter().filter(|row| !row.is_only_named);
+        let other_hosts = names_and_ids(other_hosts);
+        // Bounds the number of records that rows with a count expand to.
+        let mut budget = limits::ROWS;
+        for group in std::mem::take(&mut inventory.vms) {
+            let count = group.vm.count;
+            let member = |number| {
+                let mut row = group.clone();
+                (row.vm.name, row.vm.count) = (member_name(&group.vm.name, count, number), 1);
+                row.vm.current_hosts = group
+                    .vm
+                    .current_host(number)
+                    .map(str::to_owned)
+                    .into_iter()
+                    .collect();
+                row
+            };
+            let is_elsewhere = runs_on(&group, &other_hosts) && self.hosts_of(&group).is_empty();
+            let added = (count as usize).saturating_sub(1);
+            if is_elsewhere || added > budget || self.index.vms(&member(0)).is_empty() {
+                inventory.vms.push(group);
+                continue;
+            }
+            budget -= added;
+            inventory
+                .vms
+                .extend((0..count).map(member).filter(|row| !self.take_vm(row)));
+        }
+        let partial = std::mem::take(&mut inventory.vcpu_rows);
+        let matched = partial.iter().filter(|row| self.take_vm(row)).count();
+        if matched == inventory.without_memory.len() {
+            inventory
+                .problems
+                .take_back_from(Half::Vms, code::MISSING_COLUMN);
+        }
+    }
+
+    /// Whether the row describes a collected VM.
+    fn take_vm(&mut self, row: &VmRecord) -> bool {
+        let found = self.index.vms(row);
+        if row.standing == Standing::Vm {
+            self.check_ambiguity(&found, row.list, &row.vm.name);
+            for &(cluster, at) in &found {
+                self.rows[cluster]
+                    .vms
+                    .entry(at)
+                    .or_default()
+                    .push(row.clone());
+            }
+        }
+        !found.is_empty()
+    }
+
+    /// Takes the hosts that are listed with a cluster's hosts, but are not among its members.
+    fn take_unmatched_hosts(&mut self, inventory: &mut Inventory) {
+        let in_use = inventory.hosts_of(inventory.vms.iter());
+        inventory.hosts.retain(|row| {
+            let has_vms = in_use.contains(&short_name(&row.host.name));
+            if row.is_only_named || has_vms && row.cluster.name.is_empty() {
+                return has_vms;
+            }
+            let name = row.cluster.folded();
+            let Some(rows) = self
+                .rows
+                .iter_mut()
+                .find(|rows| rows.aliases.contains(&name))
+            else {
+                return true;
+            };
+            rows.unmatched_hosts.push(row.clone());
+            false
+        });
+        if inventory.hosts.is_empty() {
+            inventory
+                .problems
+                .take_back_from(Half::Hosts, code::MISSING_COLUMN);
+        }
+    }
+
+    /// Takes the VMs that a table puts into a cluster that does not have them.
+    fn take_unmatched_vms(&mut self, inventory: &mut Inventory) {
+        let other_clusters: BTreeSet<String> = inventory
+            .hosts
+            .iter()
+            .map(|row| row.cluster.folded().name)
+            .collect();
+        let other_hosts = names_and_ids(inventory.hosts.iter());
+        inventory.vms.retain(|row| {
+            let name = row.cluster.folded();
+            let mut found: BTreeSet<usize> = self.hosts_of(row).iter().map(|host| host.0).collect();
+            if found.is_empty()
+                && !runs_on(row, &other_hosts)
+                && !other_clusters.contains(&name.name)
+            {
+                found.extend(
+                    (0..self.clusters.len()).filter(|&at| match name.name.as_str() {
+                        "" => self.clusters.len() == 1,
+                        named => {
+                            self.rows[at].aliases.contains(&name)
+                                || named == self.clusters[at].cluster.name.folded().name
+                        }
+                    }),
+                );
+            }
+            for &cluster in &found {
+                self.rows[cluster].unmatched_vms.push(row.clone());
+            }
+            found.is_empty()
+        });
+    }
+
+    fn hosts_of(&self, row: &VmRecord) -> Vec<Position> {
+        self.index
+            .hosts(row.vm.current_host(0).unwrap_or_default(), &row.cluster)
+    }
+
+    fn check_ambiguity(&mut self, found: &[Position], list: usize, name: &str) {
+        let cluster = |position: Position| &self.clusters[position.0].cluster;
+        if !found
+            .windows(2)
+            .all(|pair| is_same_cluster(cluster(pair[0]), cluster(pair[1])))
+        {
+            for position in found {
+                self.rows[position.0]
+                    .ambiguous
+                    .push((list, name.to_owned()));
+            }
+        }
+    }
+}
+
+fn names_and_ids<'a>(hosts: impl Iterator<Item = &'a HostRecord>) -> BTreeSet<String> {
+    hosts
+        .flat_map(|row| [short_name(&row.host.name), short_name(&row.id)])
+        .collect()
+}
+
+fn runs_on(row: &VmRecord, hosts: &BTreeSet<String>) -> bool {
+    row.vm
+        .current_host(0)
+        .is_some_and(|host| hosts.contains(&short_name(host)))
+}
+
+impl Rows {
+    /// Reports the rows without a unique match. Their VMs count, but their hosts add no capacity.
+    pub(super) fn add_unmatched(&self, merged: &mut Merged, inventory: &Inventory) {
+        let file = merged.source();
+        let hosts = self
+            .unmatched_hosts
+            .iter()
+            .map(|row| (row.list, &row.host.name));
+        for (table, names) in by_table(hosts, inventory) {
+            merged.warn(
+                code::LEFT_OUT_ROWS,
+                format!("These hosts in {table} are not members of the cluster in {file} and are left out: {names}."),
+                "Use the cluster's host names in the table. Add planned hosts to the plan after the import.",
+                None,
+            );
+        }
+        let running = self
+            .unmatched_vms
+            .iter()
+            .filter(|row| row.standing == Standing::Vm && row.vm.power == Power::Running);
+        for (table, names) in by_table(running.map(|row| (row.list, &row.vm.name)), inventory) {
+            merged.warn(
+                code::INCOMPLETE,
+                format!(
+                    "These VMs in {table} are not in {file} and count as additional VMs: {names}."
+                ),
+                "Use the cluster's VM or resource names in the table, or remove the rows.",
+                Some(CheckKind::Inventory),
+            );
+        }
+        merged.additional_vms.clone_from(&self.unmatched_vms);
+        for (table, names) in by_table(
+            self.ambiguous.iter().map(|(list, name)| (*list, name)),
+            inventory,
+        ) {
+            merged.warn(
+                code::UNCLEAR_CLUSTERS,
+                format!("These rows in {table} match the cluster in {file} and another cluster: {names}."),
+                "Add a “Cluster” column, or import one cluster at a time.",
+                Some(CheckKind::Inventory),
+            );
+        }
+    }
+}
+
+/// The name of each table, with a list of its rows' names.
+fn by_table<'a>(
+    rows: impl Iterator<Item = (usize, &'a String)>,
+    inventory: &Inventory,
+) -> Vec<(String, String)> {
+    let mut tables: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for (list, name) in rows {
+        tables
+            .entry(inventory.source_of(list))
+            .or_default()
+            .push(name);
+    }
+    tables
+        .into_iter()
+        .map(|(table, names)| (table, listed(&names)))
+        .collect()
+}

@@ -1,0 +1,278 @@
+//! Combines the values of a collected host or VM with those of its table rows.
+//!
+//! Of conflicting sizes, the smallest host and the largest VM are used. If that is not the collected size, the
+//! inventory check is unconfirmed, because a scheduler can also do better with less capacity.
+
+use std::cmp::Ordering;
+use std::fmt::Display;
+
+use super::Merged;
+use super::identity::is_same_host;
+use super::rows::Rows;
+use crate::inventory::{HostRecord, Inventory, VmRecord};
+use crate::model::{CheckKind, HostGroup, HostState, Power, VmGroup, VmMemory};
+use crate::report::first_few;
+use crate::settings::host::host_reserve;
+use crate::units::{Memory, shown};
+use headroom_document::code;
+
+/// Memory sizes that differ by less than one part in this many are assumed to differ only by rounding.
+const ROUNDING: u64 = 100;
+
+pub(super) fn apply(merged: &mut Merged, rows: &Rows, inventory: &Inventory) {
+    let mut conflicts = Conflicts {
+        inventory,
+        file: merged.source(),
+        overruled: Vec::new(),
+        unresolved: Vec::new(),
+        rules: Vec::new(),
+    };
+    let cluster = &mut merged.cluster;
+    for (&at, rows) in &rows.hosts {
+        let host = &mut cluster.plan.hosts[at];
+        let was_sized = host.memory > Memory::ZERO;
+        let has_cores = conflicts.merge_host(host, rows, cluster.has_only_threads);
+        merged.cores_assumed[at] = !has_cores && host.cores > 0;
+        let current = host_reserve(&cluster.plan, &cluster.plan.hosts[at]).value;
+        let host = &mut cluster.plan.hosts[at];
+        // A row's reserve is part of the row's memory, which may exceed the collected capacity.
+        let reserve = |row: &HostRecord| {
+            let excess = row.host.memory.kib().saturating_sub(host.memory.kib());
+            Some(Memory::from_kib(
+                row.host.reserve?.kib().saturating_sub(excess),
+            ))
+        };
+        let largest = rows.iter().filter_map(reserve).max();
+        host.reserve = largest
+            .filter(|&reserve| !was_sized || reserve > current)
+            .or(host.reserve);
+    }
+    for (&at, rows) in &rows.vms {
+        let vm = &mut cluster.plan.vms[at];
+        conflicts.merge_vm(vm, rows);
+        conflicts.compare_placement(vm, rows, &cluster.plan.hosts);
+    }
+    conflicts.report(merged);
+}
+
+struct Conflicts<'a> {
+    inventory: &'a Inventory,
+    file: String,
+    /// Conflicts in which the collected value is used.
+    overruled: Vec<String>,
+    /// Conflicts that leave the inventory unconfirmed.
+    unresolved: Vec<String>,
+    /// VMs with a rule that only a table has.
+    rules: Vec<String>,
+}
+
+impl Conflicts<'_> {
+    /// Returns whether the host's cores are physical cores, and not logical processors.
+    fn merge_host(
+        &mut self,
+        host: &mut HostGroup,
+        rows: &[HostRecord],
+        has_only_threads: bool,
+    ) -> bool {
+        let memory = rows
+            .iter()
+            .map(|row| (unrounded(row.host.memory, host.memory), row.list));
+        host.memory = self.choose(&host.name, "", host.memory, memory, Ordering::Less);
+
+        let with_cores = || {
+            rows.iter()
+                .filter(|row| row.host.cores > 0 && !row.cores_assumed)
+        };
+        let has_cores = host.cores > 0 && !has_only_threads || with_cores().next().is_some();
+        let comparable = rows.iter().filter(|row| !(has_cores && row.cores_assumed));
+        let cores = comparable.map(|row| (row.host.cores, row.list));
+        // Fewer cores than logical processors are no conflict.
+        let is_replaced = has_only_threads && with_cores().any(|row| row.host.cores < host.cores);
+        if is_replaced {
+            host.threads = host.threads.or(Some(host.cores));
+        } else if host.cores == 0 {
+            host.threads = rows.iter().filter_map(|row| row.host.threads).min();
+            host.clock = rows
+                .iter()
+                .map(|row| row.host.clock)
+                .min()
+                .unwrap_or(host.clock);
+        }
+        let own = if is_replaced { 0 } else { host.cores };
+        host.cores = self.choose(&host.name, " cores", own, cores, Ordering::Less);
+
+        fill(
+            &mut host.fault_domain,
+            rows.iter().map(|row| &row.host.fault_domain),
+        );
+        fill(
+            &mut host.processor,
+            rows.iter().map(|row| &row.host.processor),
+        );
+        let out = rows
+            .iter()
+            .find(|row| row.host.state != HostState::InService);
+        if let Some(row) = out.filter(|_| host.state == HostState::InService) {
+            let table = self.inventory.source_of(row.list);
+            self.unresolved.push(format!(
+                "{} (in service in {}, out of service in {table})",
+                shown(&host.name),
+                self.file
+            ));
+        }
+        has_cores
+    }
+
+    fn merge_vm(&mut self, vm: &mut VmGroup, rows: &[VmRecord]) {
+        let own = vm.memory.assigned();
+        let memory = rows
+            .iter()
+            .map(|row| (unrounded(row.vm.memory.assigned(), own), row.list));
+        let size = self.choose(&vm.name, "", own, memory, Ordering::Greater);
+        if size != own {
+            match &mut vm.memory {
+                VmMemory::Static(memory) => *memory = size,
+                VmMemory::Dynamic {
+                    maximum, assigned, ..
+                } => (*maximum, *assigned) = (size.max(*maximum), Some(size)),
+            }
+        }
+        let vcpus = rows
+            .iter()
+            .filter(|row| row.has_vcpus)
+            .map(|row| (row.vm.vcpus, row.list));
+        vm.vcpus = self.choose(&vm.name, " vCPUs", vm.vcpus, vcpus, Ordering::Greater);
+        if vm.disk.is_none() && vm.disks.is_empty() {
+            fill(&mut vm.disk, rows.iter().map(|row| &row.vm.disk));
+            fill(&mut vm.disk_used, rows.iter().map(|row| &row.vm.disk_used));
+        }
+        fill(&mut vm.contact, rows.iter().map(|row| &row.vm.contact));
+        fill(
+            &mut vm.workload.dirty_rate,
+            rows.iter().map(|row| &row.vm.workload.dirty_rate),
+        );
+    }
+
+    fn compare_placement(&mut self, vm: &mut VmGroup, rows: &[VmRecord], hosts: &[HostGroup]) {
+        let has_rule = |vm: &VmGroup| {
+            vm.affinity.is_some() || vm.anti_affinity.is_some() || !vm.rules.is_empty()
+        };
+        let allows = |vm: &VmGroup, host: &HostGroup| {
+            let owners = if vm.host_bound {
+                &vm.current_hosts
+            } else {
+                &vm.possible_owners
+            };
+            owners.is_empty() || owners.iter().any(|owner| is_same_host(owner, &host.name))
+        };
+        for row in rows {
+            let (name, table) = (shown(&vm.name), self.inventory.source_of(row.list));
+            if let Some((own, other)) = vm.current_host(0).zip(row.vm.current_host(0))
+                && !is_same_host(own, other)
+            {
+                self.overruled.push(format!(
+                    "{name} (on {} in {}, on {} in {table})",
+                    shown(own),
+                    self.file,
+                    shown(other)
+                ));
+            }
+            let is_stricter = hosts
+                .iter()
+                .any(|host| allows(vm, host) && !allows(&row.vm, host));
+            if is_stricter || !has_rule(vm) && (has_rule(&row.vm) || !row.rules.is_empty()) {
+                self.rules.push(format!("{name} ({table})"));
+            }
+        }
+        if vm.current_hosts.is_empty() && vm.power == Power::Running {
+            let mut named = rows.iter().filter_map(|row| row.vm.current_host(0));
+            let agreed = named
+                .next()
+                .filter(|first| named.all(|other| is_same_host(first, other)));
+            vm.current_hosts.extend(agreed.map(str::to_owned));
+        }
+    }
+
+    /// Returns the least favorable size, and records a conflict. Zero means unknown.
+    fn choose<T: Copy + Default + Display + Ord>(
+        &mut self,
+        name: &str,
+        unit: &str,
+        own: T,
+        rows: impl Iterator<Item = (T, usize)>,
+        worse: Ordering,
+    ) -> T {
+        let mut sizes: Vec<(T, String)> = rows
+            .map(|(size, list)| (size, self.inventory.source_of(list)))
+            .collect();
+        sizes.sort();
+        sizes.insert(0, (own, self.file.clone()));
+        sizes.retain(|(size, _)| *size != T::default());
+        let worst = sizes.iter().reduce(|one, other| {
+            if other.0.cmp(&one.0) == worse {
+                other
+            } else {
+                one
+            }
+        });
+        let Some((used, source)) = worst else {
+            return own;
+        };
+        if let Some((other, other_source)) = sizes.iter().find(|(size, _)| size != used) {
+            let conflicts = if *used == own {
+                &mut self.overruled
+            } else {
+                &mut self.unresolved
+            };
+            conflicts.push(format!(
+                "{} ({used}{unit} in {source}, {other}{unit} in {other_source})",
+                shown(name)
+            ));
+        }
+        *used
+    }
+
+    fn report(self, merged: &mut Merged) {
+        for (conflicts, check) in [
+            (&self.overruled, None),
+            (&self.unresolved, Some(CheckKind::Inventory)),
+        ] {
+            if !conflicts.is_empty() {
+                merged.warn(
+                    code::DUPLICATE_NAME,
+                    format!("The files have conflicting values, and the first of each pair is used: {}.", first_few(conflicts)),
+                    "Correct the table, or collect the cluster again.",
+                    check,
+                );
+            }
+        }
+        if !self.rules.is_empty() {
+            merged.warn(
+                code::RULE_NOT_TAKEN,
+                format!(
+                    "These VMs have placement rules that are not in {} and are not imported: {}.",
+                    self.file,
+                    first_few(&self.rules)
+                ),
+                "Add the rules to the cluster or to the plan, or remove them from the table.",
+                Some(CheckKind::Rules),
+            );
+        }
+    }
+}
+
+/// The exact size, if the listed one is a rounding of it.
+fn unrounded(listed: Memory, exact: Memory) -> Memory {
+    if listed.kib().abs_diff(exact.kib()) < exact.kib() / ROUNDING {
+        exact
+    } else {
+        listed
+    }
+}
+
+/// Sets a missing value, independently of the order of the rows.
+fn fill<'a, T: Clone + Ord + 'a>(value: &mut Option<T>, rows: impl Iterator<Item = &'a Option<T>>) {
+    if value.is_none() {
+        *value = rows.flatten().max().cloned();
+    }
+}
