@@ -17,6 +17,7 @@ mod link;
 mod quantity;
 #[cfg(test)]
 mod reference;
+mod save;
 mod serve;
 mod several;
 mod size;

@@ -13,7 +13,7 @@ use headroom::{Effort, Opened, Plan, PlatformId};
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Found};
 use crate::terminal::progress;
-use crate::{input, quantity};
+use crate::{input, quantity, save};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -167,12 +167,7 @@ fn save(sizing: &Sizing, path: &Path) -> Result<(), Message> {
                 .collect(),
         ),
     };
-    std::fs::write(path, text).map_err(|error| {
-        Message::error(format!(
-            "“{}” cannot be written: {error}. Check the path.",
-            path.display()
-        ))
-    })
+    save::write(path, &text)
 }
 
 fn outline(sizing: &Sizing, with_links: bool) -> Outline {

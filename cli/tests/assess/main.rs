@@ -8,6 +8,7 @@ mod estimate;
 mod layout;
 mod others;
 mod requirement;
+mod save;
 mod size;
 mod streams;
 mod support;
