@@ -77,7 +77,9 @@ pub use reason::{Impossible, Reason, Shortage};
 pub use rules::Rules;
 #[cfg(feature = "schema")]
 pub use schema::{clusters_schema, schema};
-pub use settings::{Decided, InForce, Network, Operations, Platform, Policy, Storage};
+pub use settings::{
+    Decided, InForce, Network, Operations, Platform, Policy, PoolSettings, Storage,
+};
 pub use summary::{MemoryResults, Summary, SummaryCheck};
 
 /// The value of every report's `format` field.
@@ -100,6 +102,8 @@ pub struct Report {
     pub policy: Policy,
     pub network: Network,
     pub storage: Storage,
+    /// The storage pools other than the first.
+    pub pools: Vec<PoolSettings>,
     pub operations: Operations,
     /// How the memory of each host is divided.
     pub hosts: Vec<HostMemory>,
@@ -171,10 +175,15 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         version: VERSION,
         name: plan.name.clone(),
         platform: Platform::of(plan),
-        policy: Policy::of(plan),
-        network: Network::of(plan),
-        storage: Storage::of(plan),
-        operations: Operations::of(plan),
+        policy: Policy::new(plan, plan),
+        network: Network::new(plan, plan),
+        storage: Storage::new(plan, plan),
+        pools: plan
+            .pools
+            .iter()
+            .map(|pool| PoolSettings::new(pool, plan))
+            .collect(),
+        operations: Operations::new(plan, plan),
         hosts: HostMemory::of(plan),
         problems: problems(&assessment.problems, Some(plan)),
         answers: sections(analysis, options),

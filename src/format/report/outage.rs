@@ -88,7 +88,8 @@ pub struct Restarts {
     /// VMs that stay down or are shut down, as the policy permits.
     pub shed: Vec<String>,
     pub not_restarted: Vec<String>,
-    /// Why nothing ever starts: `noStarts` or `noStorage`.
+    /// Why nothing ever starts: `noStarts` (the start limit is 0), `noStorage` (no read throughput),
+    /// `noMajority` (quorum is lost) or `noData` (storage is unavailable).
     pub never_starts: Option<&'static str>,
     /// Where the platform's scheduler puts each VM, as in a restart plan.
     pub predicted: Vec<Home>,
@@ -197,7 +198,8 @@ impl Outages {
         let guests = GuestFailover::of(plan).total();
         let of_hosts = || timelines.iter().filter(|loss| loss.is_of_host());
         let of_domains = timelines.iter().filter(|loss| !loss.is_of_host());
-        let worst = outage::worst(of_hosts());
+        let most = of_hosts().map(damage).max();
+        let worst = outage::worst(of_hosts().filter(|loss| Some(damage(loss)) == most));
         Outages {
             detection: DetectionTimes {
                 silence_seconds: Number::seconds(detection.silence.value),
@@ -230,6 +232,12 @@ impl Outages {
                 .collect(),
         }
     }
+}
+
+/// Whether nothing restarts, and how many VMs lack capacity or are stranded by the scheduler.
+fn damage(loss: &Timeline) -> (bool, usize) {
+    let stranded = loss.predicted.as_ref().map_or(0, |one| one.stranded.len());
+    (loss.restarts.is_err(), loss.left_over.len().max(stranded))
 }
 
 impl Restarts {

@@ -5,11 +5,13 @@
 use serde::{Serialize, Serializer};
 
 use super::number::Number;
-use crate::model::Plan;
+use crate::model::{ClusterManager, Plan, PlatformId, Pool};
+use crate::scheduler;
 use crate::settings::fields::Field;
-use crate::settings::value::{Kind, Value};
+use crate::settings::pool::POOL;
+use crate::settings::value::{AsValue, Kind, Value};
 use crate::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
-use crate::settings::{Origin, Setting};
+use crate::settings::{Origin, Setting, ports};
 
 /// Hypervisor and version.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -59,20 +61,21 @@ pub enum Amount {
     YesNo(bool),
     Word(&'static str),
     Text(String),
+    Names(Vec<String>),
     Number(Number),
 }
 
 /// Defines the report type for each section of a plan's effective settings.
 macro_rules! parts {
-    ($(#[doc = $about:literal] $part:ident: $fields:ident;)*) => {$(
+    ($(#[doc = $about:literal] $part:ident: $fields:ident of $of:ty;)*) => {$(
         #[doc = $about]
         #[derive(Debug, Clone, PartialEq)]
         pub struct $part(Vec<(String, InForce<Amount>)>);
 
         impl $part {
-            pub(super) fn of(plan: &Plan) -> $part {
-                let fields = $fields.iter().filter(|field| !field.subject.is_empty());
-                $part(fields.map(|field| (name(field), in_force(field, plan))).collect())
+            pub(super) fn new(of: &$of, plan: &Plan) -> $part {
+                let fields = $fields.iter();
+                $part(fields.map(|field| (name(field), in_force(field, of, plan))).collect())
             }
         }
 
@@ -97,13 +100,15 @@ macro_rules! parts {
 
 parts! {
     /// What the cluster must survive, and how demand is counted.
-    Policy: POLICY;
+    Policy: POLICY of Plan;
     /// The network that live migrations use.
-    Network: NETWORK;
-    /// The storage that saved states are written to and read from.
-    Storage: STORAGE;
+    Network: NETWORK of Plan;
+    /// The storage throughput and the first pool.
+    Storage: STORAGE of Plan;
     /// How the cluster is run.
-    Operations: OPERATIONS;
+    Operations: OPERATIONS of Plan;
+    /// A storage pool other than the first.
+    PoolSettings: POOL of Pool;
 }
 
 impl Platform {
@@ -117,20 +122,55 @@ impl Platform {
 }
 
 /// The name of a setting in its part of a report: that of the document, but times are in seconds.
-fn name(field: &Field<Plan>) -> String {
+fn name<Of>(field: &Field<Of>) -> String {
     let name = field.path.rsplit('.').next().unwrap_or_default();
     name.replace("Milliseconds", "Seconds")
 }
 
-fn in_force(field: &Field<Plan>, plan: &Plan) -> InForce<Amount> {
-    let setting = field.in_force(plan, plan);
-    let is_told = !setting.is_default();
+fn in_force<Of>(field: &Field<Of>, of: &Of, plan: &Plan) -> InForce<Amount> {
+    let mut setting = field.in_force(of, plan);
+    if !field.has_default() {
+        setting = implied(field.path, setting.value, plan).unwrap_or(setting);
+    }
+    let is_specified = !setting.is_default();
     InForce::of(setting, |value| match value {
         Value::Number(amount) => self::amount(field.kind, amount),
-        Value::Text(text) if is_told => Amount::Text(text.to_owned()),
-        Value::None if field.kind == Kind::Text => Amount::Text(field.none[0].to_owned()),
+        Value::Text(text) if is_specified => Amount::Text(text.to_owned()),
+        Value::Names(names) => Amount::Names(names.to_vec()),
+        Value::Ports(all) => Amount::Names(all.iter().map(ports::text).collect()),
+        Value::None if field.kind == Kind::Text && !field.none[0].is_empty() => {
+            Amount::Text(field.none[0].to_owned())
+        }
         _ => Amount::None,
     })
+}
+
+/// The default of a setting whose row has none. `None` if the entered value applies.
+fn implied<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Setting<Value<'a>>> {
+    let (value, source) = match (path, entered) {
+        ("policy.scheduler", _) => {
+            let effective = scheduler::effective(plan);
+            match effective.scheduler.value() {
+                Value::Number(position) if !effective.is_stated => (
+                    Value::Number(position),
+                    "assumption: the platform's default scheduler",
+                ),
+                _ => return None,
+            }
+        }
+        ("policy.manager", Value::None) if plan.platform == PlatformId::KvmPacemaker => (
+            ClusterManager::Pacemaker.value(),
+            "assumption: Pacemaker manages the cluster",
+        ),
+        ("policy.twoNode", Value::None) => (false.value(), "assumption: two_node is not set"),
+        (_, Value::None | Value::Names([]) | Value::Ports([])) => (entered, "not specified"),
+        _ => return None,
+    };
+    let origin = Origin::Default {
+        source,
+        verified: false,
+    };
+    Some(Setting { value, origin })
 }
 
 impl<T> InForce<T> {
@@ -163,21 +203,27 @@ fn amount(kind: Kind, amount: u64) -> Amount {
 
 /// A part of a report with the settings of these rows.
 #[cfg(feature = "schema")]
-fn schema(
+fn schema<Of: crate::settings::HasSettings>(
     about: &str,
-    fields: &[Field<Plan>],
+    fields: &[Field<Of>],
     generator: &mut schemars::SchemaGenerator,
 ) -> schemars::Schema {
     let mut properties = serde_json::Map::new();
     let mut names = Vec::new();
-    for field in fields.iter().filter(|field| !field.subject.is_empty()) {
-        let may_be_none = !field.none[0].is_empty();
+    let (of, plan) = (Of::plain(), crate::settings::HasSettings::plain());
+    for field in fields {
+        let may_be_none =
+            !field.none[0].is_empty() || in_force(field, &of, &plan).value == Amount::None;
         let mut value = match (field.kind, may_be_none) {
             (Kind::Whole, false) => generator.subschema_for::<InForce<u32>>(),
             (Kind::Whole, true) => generator.subschema_for::<InForce<Option<u32>>>(),
-            (Kind::YesNo, _) => generator.subschema_for::<InForce<bool>>(),
-            (Kind::Choice(_), _) => generator.subschema_for::<InForce<String>>(),
-            (Kind::Text, _) => generator.subschema_for::<InForce<Option<String>>>(),
+            (Kind::YesNo, true) => generator.subschema_for::<InForce<Option<bool>>>(),
+            (Kind::YesNo, false) => generator.subschema_for::<InForce<bool>>(),
+            (Kind::Choice(_), false) => generator.subschema_for::<InForce<String>>(),
+            (Kind::Names | Kind::Ports, _) => generator.subschema_for::<InForce<Vec<String>>>(),
+            (Kind::Text | Kind::Choice(_), _) => {
+                generator.subschema_for::<InForce<Option<String>>>()
+            }
             (_, false) => generator.subschema_for::<InForce<Number>>(),
             (_, true) => generator.subschema_for::<InForce<Option<Number>>>(),
         };

@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::assess::Answers;
 use crate::assess::checks::{self, CheckState};
 use crate::model::MemoryBasis;
+use crate::report::fleet::failures_tolerated;
 use crate::settings::choices::Choice;
 use crate::survival::Verdict;
 
@@ -21,6 +22,8 @@ pub struct Summary {
     pub checks: Vec<SummaryCheck>,
     /// `None` unless the plan specifies consumed memory and the platform overcommits.
     pub memory: Option<MemoryResults>,
+    /// The failures that capacity, quorum and storage tolerate, reduced if another check fails.
+    pub failures_tolerated: Option<u32>,
 }
 
 /// One check of the verdict.
@@ -65,6 +68,7 @@ impl Summary {
         Summary {
             status: summary.status.key(),
             checks: summary.checks.iter().map(check).collect(),
+            failures_tolerated: failures_tolerated(answers, &summary),
             headline: summary.headline,
             memory: MemoryResults::new(answers),
         }

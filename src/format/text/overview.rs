@@ -6,6 +6,7 @@ use crate::assess::Answers;
 use crate::assess::checks::{Summary, words};
 use crate::base::Status;
 use crate::base::sorting::sort_by_key;
+use crate::base::words::counted;
 use crate::chart::hosts::{BarState, HostBar, hosts};
 use crate::report::blocks::Cell;
 use crate::report::{self, levels, migration, placement};
@@ -58,7 +59,12 @@ pub(super) fn answers(page: &mut Outline, analysis: &Analysis, answers: &Answers
     let plan = analysis.plan();
     let failover = match answers.levels.as_slice() {
         [only] => levels::sentence(answers, only),
-        all => levels::takeaway(answers, all),
+        all => {
+            let sentences = reduced_tolerance(answers)
+                .into_iter()
+                .chain([levels::takeaway(answers, all)]);
+            sentences.collect::<Vec<_>>().join(" ")
+        }
     };
     let rows = [
         ("Failover capacity", failover),
@@ -69,6 +75,15 @@ pub(super) fn answers(page: &mut Outline, analysis: &Analysis, answers: &Answers
     page.blank();
     let rows = rows.map(|(name, text)| vec![Cell::from(name), Cell::from(text)]);
     page.columns(0, &[], &rows);
+}
+
+/// The tolerated failures, if a failed check makes them fewer than capacity, quorum and storage allow.
+fn reduced_tolerance(answers: &Answers) -> Option<String> {
+    let tolerated = report::fleet::failures_tolerated(answers, &answers.summary())?;
+    (Some(tolerated) < answers.tolerated()).then(|| {
+        let failures = counted(tolerated.into(), "failure", "failures");
+        format!("The cluster tolerates {failures}, because a check fails.")
+    })
 }
 
 /// The sentences on how many more VMs fit, and the one on what limits that number.

@@ -10,8 +10,8 @@ use crate::survival::FailureOutcome;
 impl Analysis<'_> {
     /// The outcome of the worst failure within the plan's target, after a short search.
     ///
-    /// If some failure leaves VMs down, it is the one that the capacity check names. Otherwise the
-    /// hosts, fault domains or sites with the most memory fail, and among equals the fullest.
+    /// If some failure leaves VMs down, it is the one that the capacity or restart check names.
+    /// Otherwise the hosts, fault domains or sites with the most memory fail, and among equals the fullest.
     pub fn worst_failure(&self) -> Option<&FailureOutcome> {
         let answers = self.answers()?;
         let find = || answers.fail(&failed_hosts(answers), self.effort.at_most(Effort::QUICK));
@@ -23,6 +23,14 @@ fn failed_hosts(answers: &Answers) -> Vec<HostIndex> {
     let deciding = answers.capacity_in(&answers.levels).1;
     if let Some(worst) = deciding.and_then(|level| level.worst.as_ref()) {
         return worst.hosts.clone();
+    }
+    let finding = answers.restart.finding.as_ref();
+    if let Some(finding) = finding.filter(|one| !one.stranded.is_empty() && !one.failed.is_empty())
+    {
+        let mut hosts = [answers.restart.earlier.as_slice(), &finding.failed].concat();
+        sort_by_key(&mut hosts, |host| *host);
+        hosts.dedup();
+        return hosts;
     }
     let cluster = &answers.cluster;
     let mut load = vec![0_i64; cluster.hosts.len()];

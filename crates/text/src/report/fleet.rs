@@ -41,7 +41,7 @@ pub struct FleetCluster {
     pub summary: Option<Summary>,
     /// The verdict in a sentence, or why there is none.
     pub verdict: String,
-    /// The failures that capacity, quorum and storage tolerate. `None`: there is no answer, or the cluster cannot run.
+    /// The result of [`failures_tolerated`]. `None`: there is no answer, or the cluster cannot run.
     pub survives: Option<u32>,
     /// The headroom at the target, such as `41` or `438–440`. Empty if there is no answer.
     pub headroom: String,
@@ -96,7 +96,7 @@ impl FleetCluster {
         if summary.status != SummaryStatus::NotApplicable {
             row.reason = concerns(&summary);
         }
-        row.survives = failures_survived(answers, &summary);
+        row.survives = failures_tolerated(answers, &summary);
         row.summary = Some(summary);
         row.headroom = headroom(answers, probe(plan, &assessment.policy)).number;
         let quorum = &answers.ground.quorum;
@@ -208,7 +208,7 @@ pub const COLUMN_HEADERS: [&str; HEADS.len()] = [
 ];
 
 /// The failures that capacity, quorum and storage allow, reduced if another check fails.
-fn failures_survived(answers: &Answers, summary: &Summary) -> Option<u32> {
+pub fn failures_tolerated(answers: &Answers, summary: &Summary) -> Option<u32> {
     let tolerated = answers
         .tolerated()
         .filter(|_| !answers.cluster.vms.is_empty())?;

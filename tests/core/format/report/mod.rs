@@ -1,5 +1,6 @@
 //! Checks the content of JSON reports, and that every field is documented.
 
+mod effective;
 mod readiness;
 mod schema;
 
