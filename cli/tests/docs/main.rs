@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)] // In tests an `unwrap` is an assertion.
 
 mod commands;
+mod fields;
 mod markdown;
 mod references;
 

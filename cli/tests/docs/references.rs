@@ -77,7 +77,7 @@ fn only_repository_paths_are_checked() {
 }
 
 #[track_caller]
-fn assert_none(what: &str, faults: impl Iterator<Item = String>) {
+pub fn assert_none(what: &str, faults: impl Iterator<Item = String>) {
     let faults: Vec<String> = faults.collect();
     assert!(faults.is_empty(), "{what}:\n{}", faults.join("\n"));
 }
@@ -153,7 +153,7 @@ fn exists(path: &str, entries: &BTreeSet<String>) -> Option<bool> {
     (is_source && !is_outside).then(|| entries.iter().any(|entry| entry.ends_with(&suffix)))
 }
 
-fn pages(entries: &BTreeSet<String>) -> impl Iterator<Item = &str> {
+pub fn pages(entries: &BTreeSet<String>) -> impl Iterator<Item = &str> {
     let paths = entries.iter().map(String::as_str);
     paths
         .filter(|path| path.starts_with("docs/") && path.ends_with(".md"))
@@ -161,7 +161,7 @@ fn pages(entries: &BTreeSet<String>) -> impl Iterator<Item = &str> {
 }
 
 /// Every file and directory of the repository, by its path from the root.
-fn entries() -> BTreeSet<String> {
+pub fn entries() -> BTreeSet<String> {
     let (mut entries, mut pending) = (BTreeSet::new(), vec![String::new()]);
     while let Some(directory) = pending.pop() {
         for entry in std::fs::read_dir(repository().join(&directory)).unwrap() {
