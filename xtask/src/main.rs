@@ -11,6 +11,7 @@ mod cli;
 mod compress;
 mod development;
 mod dist;
+mod drill;
 mod failure;
 mod http;
 mod inline;
@@ -55,6 +56,8 @@ enum Command {
     Bench(bench::Options),
     /// Write the screenshots in docs/views/ from the site in dist/
     Screenshots,
+    /// Follow the advice on a real Pacemaker cluster, fail a node and compare with the prediction
+    Drill(drill::Options),
     /// Migrate real virtual machines with QEMU and compare with the model
     ValidateMigration(validate_migration::Options),
 }
@@ -79,6 +82,7 @@ fn run(command: Command) -> Outcome {
         Command::Test(options) => test::run(&options),
         Command::Bench(options) => bench::run(&options),
         Command::Screenshots => bench::in_browser("screenshots.mjs"),
+        Command::Drill(options) => drill::run(&options),
         Command::ValidateMigration(options) => validate_migration::run(&options),
     }
 }

@@ -1,0 +1,95 @@
+//! Applies Headroom's advice to the lab, as an administrator would.
+
+use std::path::Path;
+
+use serde_json::Value;
+
+use super::Drill;
+use super::headroom::{Report, items, text};
+use super::scenarios::Fix;
+use crate::failure::{Failure, Outcome};
+
+impl Drill<'_> {
+    /// Applies a fix. Returns the status that Headroom promises after it.
+    pub fn apply(&self, fix: Fix, report: &Report, inventory: &Path) -> Outcome<String> {
+        let mut actions = report.actions().iter();
+        let action = match fix {
+            Fix::First => actions.next(),
+            Fix::FirstWith(words) => {
+                actions.find(|action| steps(action).any(|step| step.contains(words)))
+            }
+            Fix::RefusedMoves => {
+                self.expect_refused_moves(inventory)?;
+                return Ok(report.status().to_owned());
+            }
+        };
+        let action = action.ok_or_else(|| {
+            Failure::new("Headroom does not recommend the fix that this scenario applies.")
+        })?;
+        let commands: Vec<&str> = items(&action["commands"]).iter().map(text).collect();
+        let mut has_run_commands = false;
+        for (number, step) in steps(action).enumerate() {
+            self.log(&format!("Applying: {step}"));
+            if let Some(kind) = export_kind(step) {
+                let script = self
+                    .headroom
+                    .export(kind, &self.collect(&format!("step-{}", number + 1))?)?;
+                self.save(&format!("{kind}.sh"), &script)?;
+                self.lab.shell("The dry run", &script, &["--dry-run"])?;
+                self.lab.shell("The exported script", &script, &[])?;
+            } else if commands.is_empty() {
+                self.run_command(&strategy_command(step)?)?;
+            } else if !std::mem::replace(&mut has_run_commands, true) {
+                commands
+                    .iter()
+                    .try_for_each(|command| self.run_command(command))?;
+            }
+            self.lab.call(&["settle"])?;
+        }
+        Ok(text(&action["status"]).to_owned())
+    }
+
+    /// Runs a command and lets the cluster react, so that harm between two commands shows too.
+    fn run_command(&self, command: &str) -> Outcome {
+        self.log(&format!("$ {command}"));
+        self.lab.shell("The recommended command", command, &[])?;
+        self.lab.call(&["settle"]).map(drop)
+    }
+
+    fn expect_refused_moves(&self, inventory: &Path) -> Outcome {
+        let script = self.headroom.export("moves", inventory)?;
+        self.save("moves.sh", &script)?;
+        match self.lab.shell("The move script", &script, &[]) {
+            Ok(_) => Err(Failure::new(
+                "The move script should have stopped before its first migration.",
+            )),
+            Err(refusal) if refusal.to_string().contains("timeout") => {
+                self.log(&format!("As expected: {refusal}"));
+                Ok(())
+            }
+            Err(other) => Err(other),
+        }
+    }
+}
+
+fn steps(action: &Value) -> impl Iterator<Item = &str> {
+    items(&action["steps"]).iter().map(text)
+}
+
+/// The export that carries out a step.
+fn export_kind(step: &str) -> Option<&'static str> {
+    if step.contains("restart-preferences") {
+        Some("restart-preferences")
+    } else {
+        step.starts_with("Move ").then_some("fewest-moves")
+    }
+}
+
+/// The command for a step that names a placement strategy, in a report without commands.
+fn strategy_command(step: &str) -> Outcome<String> {
+    ["balanced", "utilization", "minimal"]
+        .into_iter()
+        .find(|name| step.contains(&format!("placement-strategy to {name}")))
+        .map(|name| format!("pcs property set placement-strategy={name}"))
+        .ok_or_else(|| Failure::new(format!("The lab cannot apply this step: {step}")))
+}
