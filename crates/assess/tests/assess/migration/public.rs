@@ -371,10 +371,28 @@ fn of_the_middle(plan: &Plan) -> Option<[f64; 2]> {
     Some([0, 1].map(|at| likely[at] / middle(at)))
 }
 
-/// The likely time is that of the likely inputs: no further from the 50th percentile of the draws than
-/// `docs/migration.md` says.
+/// The minimum, median and maximum of [`of_the_middle`], for the total time and for the downtime.
+fn recorded_ratios(platform: PlatformId) -> [[f64; 3]; 2] {
+    use PlatformId::*;
+    match platform {
+        HyperV2008 => unreachable!("it has no live migration"),
+        HyperV2008R2 | HyperV2012 => [[0.80, 0.98, 1.08], [0.86, 1.01, 1.08]],
+        HyperV2012R2 | HyperV2016 | HyperV2019 | HyperV2022 | HyperV2025 | AzureLocal => {
+            [[0.94, 1.07, 1.29], [0.85, 1.00, 1.14]]
+        }
+        Vsphere6 | Vsphere7 | Vsphere8 | Vsphere9 => [[0.78, 0.93, 0.98], [0.52, 0.75, 1.00]],
+        XenServer8 | XcpNg => [[0.72, 0.97, 1.01], [0.16, 1.00, 1.00]],
+        Proxmox => [[0.76, 0.98, 1.00], [0.36, 0.65, 0.65]],
+        KvmPacemaker | NutanixAhv => [[0.30, 0.90, 1.00], [0.66, 0.66, 0.73]],
+        // The likely downtime is a few milliseconds, so the resume time dominates the samples.
+        Ganeti => [[0.73, 0.77, 0.78], [0.006, 0.007, 0.019]],
+    }
+}
+
+/// The ratio of the likely time to the median of the samples stays close to each platform's
+/// recorded values, which `docs/migration.md` summarizes.
 #[test]
-fn the_likely_time_is_as_near_the_middle_of_the_draws_as_is_said() {
+fn likely_times_keep_their_ratio_to_the_median() {
     for platform in PlatformId::all().filter(|id| id.facts().live_migration.value) {
         let mut found = Vec::new();
         for (step, gigabits) in (0..=8).flat_map(|step| [1, 10, 25].map(|link| (step, link))) {
@@ -383,21 +401,18 @@ fn the_likely_time_is_as_near_the_middle_of_the_draws_as_is_said() {
             plan.network.link_speed = Some(BitRate::from_gigabits(gigabits));
             found.extend(of_the_middle(&plan));
         }
-        // Of totals and of downtimes: the least and the most, for the middle VM and for each.
-        let allowed = [(0.75..=1.1, 0.29..=1.3), (0.6..=1.1, 0.15..=1.2)];
-        // Ganeti's likely downtime is a few milliseconds, so the resume time dominates its draws.
-        let compared = if platform == PlatformId::Ganeti { 1 } else { 2 };
-        for (at, (middle, each)) in allowed.into_iter().enumerate().take(compared) {
+        for (at, expected) in recorded_ratios(platform).into_iter().enumerate() {
             let found: Vec<f64> = found.iter().map(|both| both[at]).collect();
             let least = found.iter().copied().fold(f64::MAX, f64::min);
             let most = found.iter().copied().fold(0.0, f64::max);
-            println!(
-                "{platform:?}: {:.2} ({least:.2} to {most:.2})",
-                median(&found)
+            let actual = [least, median(&found), most];
+            let is_near = |(actual, expected): (&f64, f64)| {
+                (actual - expected).abs() <= (0.03 * expected).max(0.001)
+            };
+            assert!(
+                actual.iter().zip(expected).all(is_near),
+                "{platform:?}: {actual:.3?} instead of {expected:?}"
             );
-            let is_near =
-                middle.contains(&median(&found)) && found.iter().all(|one| each.contains(one));
-            assert!(is_near, "{platform:?}: {found:.2?}");
         }
     }
 }
