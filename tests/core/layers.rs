@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 
 /// The top-level modules of the layered crates. Each may use itself and those before it.
-const LAYERS: [(&str, &[&str]); 5] = [
+const LAYERS: [(&str, &[&str]); 7] = [
     (
         "crates/model/src",
         &["units", "model", "base", "settings", "presentation"],
@@ -38,10 +38,78 @@ const LAYERS: [(&str, &[&str]); 5] = [
         ],
     ),
     ("crates/text/src", &["chart", "report"]),
+    (
+        "crates/import/src",
+        &[
+            "progress",
+            "report",
+            "facts",
+            "problems",
+            "options",
+            "inventory",
+            "decode",
+            "headers",
+            "layout",
+            "cells",
+            "clusters",
+            "transforms",
+            "vendors",
+            "checks",
+            "assemble",
+            "pipeline",
+            "preview",
+        ],
+    ),
+    (
+        "www/src",
+        &[
+            "kit", "report", "state", "ask", "versions", "tabs", "browser", "page", "dialogs",
+            "plan", "views", "app",
+        ],
+    ),
+];
+
+/// The existing uses of a higher layer, one per line.
+const KNOWN_UPWARD_USES: &str = include_str!("upward_uses.txt");
+
+/// The uses that close the existing cycles: the crate, the user and the used module. Do not add to
+/// this list.
+const KNOWN_CYCLES: [(&str, &str, &str); 8] = [
+    (
+        "crates/model/src",
+        "model::platform::details",
+        "model::platform::table",
+    ),
+    (
+        "crates/model/src",
+        "model::platform::failover",
+        "model::platform::table",
+    ),
+    (
+        "crates/model/src",
+        "model::platform::sizes",
+        "model::platform::table",
+    ),
+    (
+        "crates/import/src",
+        "vendors::cloudstack",
+        "checks::storage_reach",
+    ),
+    ("crates/import/src", "vendors::kubevirt", "cells::records"),
+    ("crates/import/src", "vendors::nutanix", "cells::records"),
+    (
+        "crates/import/src",
+        "vendors::nutanix_collector",
+        "decode::source",
+    ),
+    ("www/src", "report", "ask::desk"),
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.
 type Module = Vec<String>;
+
+/// The modules that each module uses.
+type Graph = BTreeMap<Module, BTreeSet<Module>>;
 
 /// What one file says of others.
 #[derive(Default)]
@@ -79,28 +147,26 @@ fn paths_of(tree: &str) -> Vec<String> {
         .collect()
 }
 
-/// A path as the crate's root sees it; `None`: it leads out of the crate.
-fn from_root(module: &[String], path: &str) -> Option<Module> {
-    let mut words = path.split("::").map(str::trim).peekable();
-    let mut base = match *words.peek()? {
-        "crate" => Vec::new(),
-        "super" | "self" => module.to_vec(),
-        _ => return None,
-    };
-    for word in words {
+/// Resolves a path that is written in `module`. A path into another crate resolves to an unknown
+/// item of `module`, and so adds no dependency.
+fn from_root(module: &[String], path: &str) -> Module {
+    let mut base = module.to_vec();
+    for word in path.split("::").map(str::trim) {
         match word {
-            "crate" | "self" => {}
+            "crate" => base.clear(),
+            "self" => {}
             "super" => drop(base.pop()),
             name => base.push(name.to_owned()),
         }
     }
-    Some(base)
+    base
 }
 
 fn read(module: &[String], text: &str) -> File {
     let code = code_of(text);
     let mut file = File::default();
     let mut rest = code.as_str();
+    let mut body = String::new();
     while let Some(start) = rest.find("use ") {
         let is_handed_on = rest[..start].trim_end().ends_with(['b', ')']);
         let Some(length) = rest[start..].find(';') else {
@@ -111,13 +177,7 @@ fn read(module: &[String], text: &str) -> File {
                 Some((path, name)) => (path, Some(name.trim().to_owned())),
                 None => (path.as_str(), None),
             };
-            // A module hands on what its own files have by their bare names.
-            let own = format!("self::{path}");
-            let Some(found) = from_root(module, path)
-                .or_else(|| is_handed_on.then(|| from_root(module, &own)).flatten())
-            else {
-                continue;
-            };
+            let found = from_root(module, path);
             if is_handed_on {
                 let name = name.or_else(|| found.last().cloned()).unwrap_or_default();
                 file.handed_on.insert(name, found);
@@ -125,14 +185,16 @@ fn read(module: &[String], text: &str) -> File {
                 file.used.push(found);
             }
         }
+        // A re-export is not a use.
+        body += &rest[..if is_handed_on { start } else { start + length }];
         rest = &rest[start + length..];
     }
-    // Paths that stand in the code itself.
-    for word in code.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':')) {
-        if word.starts_with("crate::") || word.starts_with("super::") {
-            file.used.extend(from_root(module, word));
-        }
-    }
+    body += rest;
+    let body = body.replace("::<", "<");
+    let words = body.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':'));
+    // The stem of `a::{b, c}` is not a use of `a`.
+    let paths = words.filter(|word| word.contains("::") && !word.ends_with(':'));
+    file.used.extend(paths.map(|path| from_root(module, path)));
     file
 }
 
@@ -181,61 +243,149 @@ fn home_of(house: &BTreeMap<Module, File>, mut path: Module) -> Option<Module> {
     None
 }
 
-/// Which files each file needs. A file and its module are one idea, so those do not count.
-fn needs(house: &BTreeMap<Module, File>) -> BTreeMap<&Module, BTreeSet<Module>> {
-    let needs = house.iter().map(|(module, file)| {
-        let used = file
+/// Which files each file uses, including its parent and its children.
+fn graph(house: &BTreeMap<Module, File>) -> Graph {
+    let uses = house.iter().map(|(module, file)| {
+        let homes = file
             .used
             .iter()
             .filter_map(|path| home_of(house, path.clone()));
-        let used = used.filter(|other| !other.starts_with(module) && !module.starts_with(other));
-        (module, used.collect())
+        (
+            module.clone(),
+            homes.filter(|other| other != module).collect(),
+        )
     });
-    needs.collect()
+    uses.collect()
+}
+
+fn module(path: &str) -> Module {
+    path.split("::").map(str::to_owned).collect()
+}
+
+fn reachable<'g>(graph: &'g Graph, start: &Module) -> BTreeSet<&'g Module> {
+    let mut found = BTreeSet::new();
+    let mut pending = Vec::from_iter(&graph[start]);
+    while let Some(next) = pending.pop() {
+        if found.insert(next) {
+            pending.extend(&graph[next]);
+        }
+    }
+    found
+}
+
+/// The strongly connected components that contain a cycle, each sorted.
+fn components(graph: &Graph) -> BTreeSet<Vec<Module>> {
+    let reach: BTreeMap<_, _> = graph
+        .keys()
+        .map(|from| (from, reachable(graph, from)))
+        .collect();
+    let components = reach.iter().map(|(from, reached)| {
+        let members = reached
+            .iter()
+            .copied()
+            .filter(|to| reach[to].contains(from));
+        members.cloned().collect::<Vec<_>>()
+    });
+    components.filter(|members| !members.is_empty()).collect()
+}
+
+/// The forbidden cycles. A module may use descendants that use its own items, so a cycle is allowed
+/// if it passes through a module that contains all its other members.
+fn cycles(mut graph: Graph) -> Vec<String> {
+    loop {
+        let components = components(&graph);
+        let is_nested =
+            |members: &&Vec<Module>| members.iter().all(|one| one.starts_with(&members[0]));
+        let nested: Vec<_> = components.iter().filter(is_nested).collect();
+        if nested.is_empty() {
+            let names = |members: &Vec<Module>| {
+                Vec::from_iter(members.iter().map(|one| one.join("::"))).join(", ")
+            };
+            return components.iter().map(names).collect();
+        }
+        for members in nested {
+            graph.insert(members[0].clone(), BTreeSet::new());
+        }
+    }
 }
 
 #[test]
 fn each_module_uses_only_lower_layers() {
+    let mut known: BTreeSet<&str> = KNOWN_UPWARD_USES
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .collect();
     let mut offences = Vec::new();
     for (sources, layers) in LAYERS {
         let house = house(sources);
         assert!(house.len() > 20, "only {} files in {sources}", house.len());
         let place = |module: &Module| layers.iter().position(|layer| *layer == module[0]);
-        for (module, needs) in needs(&house) {
-            let own = place(module);
-            assert!(own.is_some(), "{} is in no layer", module.join("::"));
-            for other in needs.iter().filter(|other| place(other) > own) {
-                offences.push(format!("{} uses {}", module.join("::"), other.join("::")));
+        for (module, used) in graph(&house) {
+            let (own, name) = (place(&module), module.join("::"));
+            assert!(own.is_some(), "{name} is in no layer");
+            for other in used.iter().filter(|other| place(other) > own) {
+                offences.push(format!("{sources}: {name} uses {}", other.join("::")));
             }
         }
     }
+    offences.retain(|offence| !known.remove(offence.as_str()));
     expect_none("A module uses only the layers before it", &offences);
-}
-
-/// The files of a crate that need each other, or stand between those that do.
-fn in_circles(sources: &str) -> Vec<String> {
-    let house = house(sources);
-    assert!(!house.is_empty(), "no file in {sources}");
-    let mut needs = needs(&house);
-    // Whoever needs none of the others can go, and whoever none of them needs; circles are left.
-    loop {
-        let left: BTreeSet<Module> = needs.keys().map(|module| (*module).clone()).collect();
-        let needed: BTreeSet<Module> = needs.values().flatten().cloned().collect();
-        let before = needs.len();
-        needs.retain(|module, used| {
-            needed.contains(*module) && used.iter().any(|other| left.contains(other))
-        });
-        if needs.len() == before {
-            break;
-        }
-    }
-    let files = needs.keys().map(|module| module.join("/"));
-    files.map(|file| format!("{sources}/{file}")).collect()
+    assert!(known.is_empty(), "Remove from upward_uses.txt: {known:#?}");
 }
 
 #[test]
-fn no_two_files_need_each_other() {
-    let parts = CORE.into_iter().chain(PROGRAMS);
-    let circles: Vec<String> = parts.flat_map(in_circles).collect();
-    expect_none("These need each other, or those that do", &circles);
+fn files_form_no_cycles() {
+    let mut offences = Vec::new();
+    for sources in CORE.into_iter().chain(PROGRAMS) {
+        let whole = graph(&house(sources));
+        assert!(!whole.is_empty(), "no file in {sources}");
+        let mut rest = whole.clone();
+        for known @ (_, from, to) in KNOWN_CYCLES.iter().filter(|known| known.0 == sources) {
+            let (from, to) = (module(from), module(to));
+            let exists = rest.get_mut(&from).is_some_and(|used| used.remove(&to));
+            assert!(
+                exists && reachable(&whole, &to).contains(&from),
+                "Remove from KNOWN_CYCLES: {known:?}"
+            );
+        }
+        offences.extend(
+            cycles(rest)
+                .iter()
+                .map(|cycle| format!("{sources}: {cycle}")),
+        );
+    }
+    expect_none("These modules use each other", &offences);
+}
+
+#[test]
+fn cycles_through_parents_and_children_are_found() {
+    let found = |texts: [&str; 4]| {
+        let files = ["a", "a::x", "a::y", "b"]
+            .map(module)
+            .into_iter()
+            .zip(texts);
+        cycles(graph(
+            &files
+                .map(|(name, text)| (name.clone(), read(&name, text)))
+                .collect(),
+        ))
+    };
+    assert_eq!(
+        found(["x::f()", "use crate::b::B;", "", "use crate::a::A;"]),
+        ["a, a::x, b"]
+    );
+    assert_eq!(
+        found([
+            "crate::b::f::<u8>()",
+            "use super::A;",
+            "",
+            "use crate::a::x::{X, Y};"
+        ]),
+        ["a, a::x, b"]
+    );
+    assert_eq!(
+        found(["use x::X;", "use super::{A, y::Y};", "super::x::f()", ""]),
+        ["a::x, a::y"]
+    );
+    assert!(found(["use x::X;", "use super::A;", "", "use crate::a::A;"]).is_empty());
 }
