@@ -19,6 +19,7 @@ use headroom::report::{failure, levels, reason, verdict};
 use headroom::settings::Effort;
 use headroom::survival::{FailingSet, Verdict};
 
+use test_support::oracle::sample;
 use test_support::sentences::{plan, wrong_in};
 
 const EFFORT: Effort = Effort::INTERACTIVE;
@@ -40,7 +41,7 @@ fn note(wrong: &mut Vec<String>, seed: u64, text: &str) {
 #[test]
 fn every_sentence_is_one() {
     let mut wrong = Vec::new();
-    for seed in 0..number() {
+    for seed in sample(number()) {
         let plan = plan(seed);
         let assessment = assess(&plan, EFFORT);
         for problem in &assessment.problems {

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
 use peak_alloc::PeakAlloc;
+use test_support::oracle::sample;
 
 #[global_allocator]
 static MEMORY: PeakAlloc = PeakAlloc;
@@ -54,18 +55,20 @@ pub fn check(name: &str, right: &[Vec<u8>], read: impl Fn(&mut Random, Vec<u8>))
         return;
     }
     let number = |name| std::env::var(name).ok().map(|text| text.parse().unwrap());
-    let cases: usize = number("HEADROOM_FUZZ_CASES").unwrap_or(2_000);
-    let seed = number("HEADROOM_FUZZ_SEED").unwrap_or(0) as u64;
-    let mut random = Random(0x9e37_79b9_7f4a_7c15_u64.wrapping_mul(2 * seed + 1));
+    let cases =
+        number("HEADROOM_FUZZ_CASES").map_or_else(|| sample(2_000), |all: u64| (0..all).collect());
+    let seed = number("HEADROOM_FUZZ_SEED").unwrap_or(0);
     let mut most = 0;
-    for case in 0..cases {
-        let mut bytes = right[case % right.len()].clone();
+    for &case in &cases {
+        let mut random =
+            Random(0x9e37_79b9_7f4a_7c15_u64.wrapping_mul((seed << 40) ^ (2 * case + 1)));
+        let mut bytes = right[case as usize % right.len()].clone();
         random.change(&mut bytes);
         let before = MEMORY.current_usage();
         MEMORY.reset_peak_usage();
         read(&mut random, bytes);
         most = most.max(MEMORY.peak_usage().saturating_sub(before));
     }
-    println!("{name}: {cases} cases, {} KiB at most", most >> 10);
+    println!("{name}: {} cases, {} KiB at most", cases.len(), most >> 10);
     assert!(most < MAX_BYTES, "{name}: {most} bytes");
 }

@@ -18,7 +18,7 @@ use headroom::proof::{Formula, derivation, refutation};
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use test_support::oracle::{Case, Random};
+use test_support::oracle::{Case, Random, sample};
 use test_support::published;
 
 /// A folder for two files, gone when the test ends.
@@ -147,7 +147,9 @@ fn with_other_divisors(proof: &str) -> Option<String> {
 fn others_accept_what_is_refuted_and_reject_what_is_not() {
     let folder = Folder::new("random");
     let (mut proved, mut rejected, mut by_room, mut by_divisor) = (0, 0, 0, 0);
-    for seed in 0..3_000 {
+    let seeds = sample(3_000);
+    let total = seeds.len() as u32;
+    for seed in seeds {
         let mut random = Random::new(seed ^ 0x9c0f);
         let plan = Case::with_all_fields(&mut random, false).plan();
         let Some(no) = accepted(&plan, &format!("seed {seed}"), &folder) else {
@@ -177,8 +179,8 @@ fn others_accept_what_is_refuted_and_reject_what_is_not() {
         }
     }
     println!("{proved} proofs accepted; rejected: {rejected}, {by_room}, {by_divisor}");
-    assert!(proved > 300 && rejected > 1_000);
-    assert!(by_room > 100 && by_divisor > 10);
+    assert!(proved > total / 10 && rejected > total / 3);
+    assert!(by_room > total / 30 && by_divisor > total / 300);
 }
 
 /// Each inequality of a formula: factors with their variables, and the least sum.
@@ -213,7 +215,9 @@ fn has_an_answer(formula: &str) -> Option<bool> {
 #[test]
 fn the_question_is_no_harder_than_the_plan() {
     let mut asked = 0;
-    for seed in 0..3_000 {
+    let seeds = sample(3_000);
+    let total = seeds.len() as u32;
+    for seed in seeds {
         let mut random = Random::new(seed ^ 0x0b5);
         let plan = Case::with_all_fields(&mut random, false).plan();
         let Some(answers) = assess(&plan, Effort::THOROUGH).answers else {
@@ -233,7 +237,7 @@ fn the_question_is_no_harder_than_the_plan() {
         }
     }
     println!("{asked} questions with an answer");
-    assert!(asked > 300);
+    assert!(asked > total / 10);
 }
 
 /// Few hosts, nearly full of VMs of few sizes: every filling of a host must be tried to refute them.
@@ -241,7 +245,9 @@ fn the_question_is_no_harder_than_the_plan() {
 fn others_accept_what_only_fillings_refute() {
     let folder = Folder::new("fillings");
     let (mut proved, mut searched) = (0, 0);
-    for seed in 0..400 {
+    let seeds = sample(400);
+    let total = seeds.len() as u32;
+    for seed in seeds {
         let mut random = Random::new(seed ^ 0xf111);
         let hosts = 3 + random.below(4);
         let host = HostGroup {
@@ -271,7 +277,7 @@ fn others_accept_what_only_fillings_refute() {
         }
     }
     println!("{proved} proofs accepted, {searched} of them with searches");
-    assert!(searched > 10);
+    assert!(searched > total / 40);
 }
 
 /// The refutations of cases that others published.

@@ -14,7 +14,7 @@ mod uniform;
 pub use case::{Case, OracleHost, OracleVm};
 pub use ground::sets_of;
 use headroom::model::{AfterFailure, FailureOrder, HostState};
-pub use random::{Random, cases};
+pub use random::{Random, cases, sample};
 
 /// Tries everything.
 pub struct Oracle<'a> {

@@ -37,3 +37,25 @@ pub fn cases(ordinary: u64) -> std::ops::Range<u64> {
     };
     first..first + number("HEADROOM_ORACLE_CASES").unwrap_or(ordinary)
 }
+
+/// The seeds of a slow test: the quarter of [`cases`] that `PROPTEST_RNG_SEED` selects.
+///
+/// With `HEADROOM_FULL=1`, they are all of the cases and a quarter more that start at that seed.
+pub fn sample(all: u64) -> Vec<u64> {
+    let number = |name| std::env::var(name).ok()?.parse::<u64>().ok();
+    let cases = cases(all);
+    let quarter = all.div_ceil(4);
+    if number("HEADROOM_ORACLE_CASES").is_some() {
+        return cases.collect();
+    }
+    if cfg!(target_family = "wasm") {
+        return (0..quarter).collect();
+    }
+    let seed = number("PROPTEST_RNG_SEED").unwrap_or(0) % (1 << 32);
+    if number("HEADROOM_FULL") == Some(1) {
+        let first_new = cases.end + seed;
+        return cases.chain(first_new..first_new + quarter).collect();
+    }
+    let first = cases.start + seed % 4 * quarter;
+    (first..first + quarter).collect()
+}

@@ -374,12 +374,10 @@ fn replay(case: &Case, answers: &Answers, moves: &Moves, failures: u32) -> Resul
 #[test]
 fn moves_agree_with_trying_all() {
     const MAX: usize = 3;
-    let total = std::env::var("HEADROOM_ORACLE_CASES")
-        .ok()
-        .and_then(|text| text.parse().ok())
-        .unwrap_or(1_500u64);
+    let seeds = test_support::oracle::sample(1_500);
+    let total = seeds.len() as u64;
     let (mut moved, mut few, mut fewest, mut not_found) = (0u64, 0u64, 0u64, 0u64);
-    for seed in 0..total {
+    for seed in seeds {
         let mut random = Random::new(seed ^ 0x00f0_5e70);
         let mut case = Case::random(&mut random, true);
         if seed % 3 == 0 {

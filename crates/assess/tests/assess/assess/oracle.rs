@@ -14,7 +14,7 @@ use headroom::settings::Effort;
 use headroom::survival::{Health, Level, Verdict};
 use test_support::replay;
 
-use test_support::oracle::{Case, Oracle, Random, cases, sets_of};
+use test_support::oracle::{Case, Oracle, Random, sample, sets_of};
 use test_support::{data, votes};
 
 #[test]
@@ -22,8 +22,8 @@ fn placements_of_today_agree_with_the_oracle() {
     let mut undecided = 0u64;
     let mut tested = 0u64;
     let mut completed = 0u64;
-    let seeds = cases(12_000);
-    let total = seeds.end - seeds.start;
+    let seeds = sample(12_000);
+    let total = seeds.len() as u64;
     for seed in seeds {
         let mut random = Random::new(seed);
         let written = match seed % 4 {
@@ -301,8 +301,8 @@ fn compare_level(seed: u64, plan: &Plan, level: &Level, oracle: &Oracle) {
 #[test]
 fn planned_placements_agree_with_the_oracle() {
     let mut undecided = 0u64;
-    let seeds = cases(8_000);
-    let total = seeds.end - seeds.start;
+    let seeds = sample(8_000);
+    let total = seeds.len() as u64;
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x5eed);
         let written = match seed % 4 {

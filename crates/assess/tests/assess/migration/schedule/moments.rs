@@ -7,7 +7,7 @@ use headroom::settings::Effort;
 
 use crate::migration::schedule::night;
 use crate::migration::schedule::votes::claimed;
-use test_support::oracle::cases;
+use test_support::oracle::sample;
 use test_support::oracle::{Case, Oracle, Random, sets_of};
 use test_support::replay::night::{Claim, Moment, moments};
 use test_support::{data, votes};
@@ -71,7 +71,7 @@ fn flaw(
 #[test]
 fn a_night_is_as_safe_as_it_claims_at_every_moment() {
     let (mut nights, mut tested, mut claimed_some) = (0u64, 0u64, 0u64);
-    for seed in cases(1_500) {
+    for seed in sample(1_500) {
         let mut random = Random::new(seed ^ 0x0009_1647);
         let written = Case::with_all_fields(&mut random, true).one_by_one();
         let plan = written.plan();
