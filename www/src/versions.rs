@@ -5,9 +5,12 @@
 //! exception is an edit to an opened plan, which undo can revert. Versions stay until the user
 //! deletes them, with two exceptions:
 //!
-//! 1. Of the plans that were opened here and then edited or replaced, the newest [`MAX_REPLACED`]
-//!    are kept, plus the newest of each name.
+//! 1. Of the states that plans had before an edit, the newest [`MAX_CHANGED`] are kept, plus the
+//!    newest of each name, so that renaming a plan leaves a version with the old name.
 //! 2. For each tab and plan, only the newest text is kept.
+//!
+//! A replaced plan is never dropped, because its version may be the only copy. A cluster of a fleet
+//! that was only viewed does not become a version.
 //!
 //! Unreadable texts and those from other tabs are never dropped. At [`MAX_GUARDED`] of them, saving
 //! stops until the user deletes some. Identical texts count as one version.
@@ -24,8 +27,8 @@ const EARLIER: &str = "headroom.plan.earlier.v1";
 /// What the keys of versions begin with; time, reason and writer follow.
 const VERSION: &str = "headroom.version.v1.";
 
-/// The number of plans that are kept after they were changed or replaced.
-pub const MAX_REPLACED: usize = 20;
+/// The number of versions from before an edit that are kept.
+pub const MAX_CHANGED: usize = 20;
 /// The most plans that are kept for their names alone, together with those.
 const MAX_NAMED: usize = 100;
 /// The number of texts that are kept which could not be read or which other tabs have written.
@@ -41,19 +44,19 @@ pub trait Shelf {
     fn keys(&self) -> Vec<String>;
 }
 
-/// Why a text became a version.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// Why a text became a version. If several reasons apply, the last one in this list counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
     /// It was opened here and then changed.
     Changed,
-    /// Another plan was opened in its place.
-    Replaced,
-    /// It could not be read.
-    Unread,
     /// Another tab had written it.
     Foreign,
-    /// Somebody wants to keep it.
+    /// Another plan was opened in its place.
+    Replaced,
+    /// The user saved it.
     Kept,
+    /// It could not be read.
+    Unread,
 }
 
 impl Reason {
@@ -67,11 +70,6 @@ impl Reason {
 
     fn is_guarded(self) -> bool {
         matches!(self, Reason::Unread | Reason::Foreign)
-    }
-
-    /// Whether it gives way to newer ones.
-    fn is_passing(self) -> bool {
-        matches!(self, Reason::Changed | Reason::Replaced)
     }
 
     /// In words.
@@ -151,6 +149,8 @@ pub struct Keep<S> {
     is_written: bool,
     /// The stored text that could not be read.
     unread: Option<String>,
+    /// Whether the text that this tab wrote last is an unedited cluster of its fleet.
+    is_only_viewed: bool,
 }
 
 impl<S: Shelf> Keep<S> {
@@ -163,6 +163,7 @@ impl<S: Shelf> Keep<S> {
             known: None,
             is_written: false,
             unread: None,
+            is_only_viewed: false,
         }
     }
 
@@ -179,6 +180,7 @@ impl<S: Shelf> Keep<S> {
     /// The stored text was opened, or could not be.
     pub fn has_read(&mut self, text: String, is_readable: bool) {
         self.is_written = false;
+        self.is_only_viewed = false;
         if is_readable {
             self.known = Some(text)
         } else {
@@ -204,7 +206,9 @@ impl<S: Shelf> Keep<S> {
                 };
                 self.keep(&stored, reason, now)?;
             } else if is_another {
-                self.keep(&stored, Reason::Replaced, now)?;
+                if !self.is_only_viewed {
+                    self.keep(&stored, Reason::Replaced, now)?;
+                }
             } else if !self.is_written {
                 // It is in this tab's history as well: no reason to refuse the change.
                 let _ = self.keep(&stored, Reason::Changed, now);
@@ -223,7 +227,13 @@ impl<S: Shelf> Keep<S> {
         }
         self.known = Some(document.to_owned());
         self.is_written = true;
+        self.is_only_viewed = false;
         Ok(())
+    }
+
+    /// Marks the plan that was just stored as an unedited cluster of a fleet, which needs no version.
+    pub fn mark_only_viewed(&mut self) {
+        self.is_only_viewed = true;
     }
 
     /// Makes a document a version that stays until somebody deletes it.
@@ -241,6 +251,7 @@ impl<S: Shelf> Keep<S> {
         if !self.is_over(text) {
             self.known = Some(text.to_owned());
             self.is_written = true;
+            self.is_only_viewed = false;
         }
     }
 
@@ -300,8 +311,8 @@ impl<S: Shelf> Keep<S> {
         let is_same = |version: &&Version| self.text(&version.key).as_deref() == Some(text);
         let mut outdated: Vec<&Version> = versions.iter().filter(is_same).collect();
         let is_there = !outdated.is_empty();
-        let lasting = outdated.iter().find(|version| !version.reason.is_passing());
-        let reason = lasting.map_or(reason, |version| version.reason);
+        let reasons = outdated.iter().map(|version| version.reason);
+        let reason = reasons.fold(reason, Reason::max);
         let writer = self.writer_of(text);
         if reason == Reason::Foreign && !writer.is_empty() {
             let is_earlier =
@@ -340,14 +351,14 @@ impl<S: Shelf> Keep<S> {
 
     fn drop_oldest(&self) {
         let versions = self.versions();
-        let replaced = versions
+        let changed = versions
             .iter()
-            .filter(|version| version.reason.is_passing());
+            .filter(|version| version.reason == Reason::Changed);
         let mut names = BTreeSet::new();
-        for (at, version) in replaced.enumerate() {
+        for (at, version) in changed.enumerate() {
             let text = self.text(&version.key).unwrap_or_default();
             let is_newest = name_in(&text).is_some_and(|name| names.insert(name));
-            if at >= MAX_REPLACED && !(is_newest && at < MAX_NAMED) {
+            if at >= MAX_CHANGED && !(is_newest && at < MAX_NAMED) {
                 self.discard(&version.key);
             }
         }
@@ -370,6 +381,17 @@ fn signed<'a>(text: &str, written: &'a str) -> Option<[&'a str; 2]> {
     let mut parts = written.splitn(3, ' ');
     let (writer, of) = (parts.next()?, parts.next()?);
     (of == format!("{:016x}", sum(text))).then(|| [writer, parts.next().unwrap_or_default()])
+}
+
+/// `name`, with a number appended if one of these documents already has that name.
+pub fn unused_name(name: &str, documents: &[String]) -> String {
+    let used: BTreeSet<String> = documents.iter().filter_map(|text| name_in(text)).collect();
+    let (mut candidate, mut number) = (name.to_owned(), 1);
+    while used.contains(&candidate) {
+        number += 1;
+        candidate = format!("{name} {number}");
+    }
+    candidate
 }
 
 /// The name of the plan in a document: it stands near the beginning.

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::answering::Same;
 use crate::ask::fleet::{Export, Member, ResumeFleet, ToFleetFile};
-use crate::browser::storage::{InTab, in_tab, keep_in_tab};
+use crate::browser::storage::{InTab, in_tab, is_replaced_by_other_tab, keep_in_tab};
 use crate::browser::worker;
 use crate::kit::Shared;
 use crate::state::fleet::Entry;
@@ -71,7 +71,10 @@ fn resume(dispatch: Callback<FleetAction>, own_name: String) {
         // Earlier releases stored no facts, so only the name identifies the open cluster.
         let namesake = members.iter().position(|member| member.name == own_name);
         let facts = facts.or_else(|| namesake.map(|index| format!("open {index}")));
-        let clusters = with_facts(members, &what, &facts.unwrap_or_default());
+        let mut clusters = with_facts(members, &what, &facts.unwrap_or_default());
+        if is_replaced_by_other_tab() {
+            clusters.open = None;
+        }
         dispatch.emit(FleetAction::Resumed(clusters));
     });
 }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::ask::proposal_link::ToSharedLink;
 use crate::ask::texts::ToDocument;
 use crate::browser::{address, storage, worker};
-use crate::state::{Action, Model, Notice, Offer};
+use crate::state::{Action, FleetAction, Model, Notice, Offer};
 use crate::tabs::{Decided, Heard, Stored};
 use crate::versions::{MAX_GUARDED, Unkept};
 
@@ -83,6 +83,9 @@ impl Keeper {
                 if joined.is_theirs {
                     self.own.replace(joined.plan.clone());
                 }
+                if storage::is_replaced_by_other_tab() {
+                    self.dispatch.emit(Action::Fleet(FleetAction::Detach));
+                }
                 self.dispatch.emit(Action::Merge(joined.plan));
                 joined.conflict.map(|decided| match decided {
                     Decided::Here => Notice::conflict(),
@@ -126,12 +129,21 @@ impl Keeper {
         if let Err(unkept) = storage::keep_plan(&plan, document, is_another) {
             return self.tell(not_kept(unkept).offering(Offer::Versions));
         }
+        if self.is_unedited_cluster(&plan) {
+            storage::mark_only_viewed();
+        }
         self.opened.set(opened);
         self.own.replace(plan);
         self.told.set(false);
         if !self.model.borrow().is_shared() {
             address::keep_plan(None);
         }
+    }
+
+    fn is_unedited_cluster(&self, plan: &Rc<Plan>) -> bool {
+        let model = self.model.borrow();
+        let mut entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
+        entries.any(|entry| entry.has(plan) && !entry.is_edited())
     }
 
     fn tell_unavailable(&self) {

@@ -17,6 +17,8 @@ use crate::versions::{self, Keep, PLAN, Reason, Shelf, Unkept, WRITER, name_in};
 const COLUMNS: &str = "headroom.columns.v1";
 /// The import remarks of recent plans, in the format of [`crate::state::remarks`].
 const REMARKS: &str = "headroom.import-remarks.v1";
+/// Identifies the stored plan. It changes when another plan is opened, but not with an edit.
+const PLAN_ID: &str = "headroom.plan-id.v2";
 /// Whether the browser was asked not to drop what is stored.
 const ASKED: &str = "headroom.asked-to-persist.v1";
 
@@ -49,6 +51,8 @@ pub enum InTab {
     Clusters,
     /// The open cluster, the edited ones and the import remarks.
     ClusterFacts,
+    /// The ID of the plan that this tab opened last.
+    PlanId,
 }
 
 impl InTab {
@@ -57,6 +61,7 @@ impl InTab {
             InTab::Compared => "headroom.compared.v1",
             InTab::Clusters => "headroom.clusters.v1",
             InTab::ClusterFacts => "headroom.cluster-facts.v1",
+            InTab::PlanId => PLAN_ID,
         }
     }
 }
@@ -134,10 +139,27 @@ pub fn has_read(text: String, is_readable: bool) {
 
 /// Stores the plan, which is this document. `is_another`: another one was opened since.
 pub fn keep_plan(plan: &Plan, document: &str, is_another: bool) -> Result<(), Unkept> {
+    if is_another {
+        // Other tabs read the ID when the plan changes, so it is written first.
+        let id = TAB.with(|tab| format!("{tab}-{}", now()));
+        if write(PLAN_ID, Some(&id)) {
+            keep_in_tab(InTab::PlanId, &id);
+        }
+    }
     let changes = SHARED.with_borrow_mut(|shared| shared.note(plan, now()));
     KEEP.with_borrow_mut(|keep| keep.replace(document, &changes, is_another, now()))?;
     ask_to_persist();
     Ok(())
+}
+
+/// Marks the plan that was just stored as an unedited cluster of the fleet.
+pub fn mark_only_viewed() {
+    KEEP.with_borrow_mut(Keep::mark_only_viewed);
+}
+
+/// Whether another tab has opened a plan since this tab did.
+pub fn is_replaced_by_other_tab() -> bool {
+    read(PLAN_ID) != in_tab(InTab::PlanId)
 }
 
 /// Browsers may drop what a page has stored when the disk is full, unless they were asked not to. Some
@@ -166,7 +188,13 @@ pub fn all() -> Vec<String> {
 pub fn discard_all() -> bool {
     write(COLUMNS, None);
     write(REMARKS, None);
-    for what in [InTab::Compared, InTab::Clusters, InTab::ClusterFacts] {
+    write(PLAN_ID, None);
+    for what in [
+        InTab::Compared,
+        InTab::Clusters,
+        InTab::ClusterFacts,
+        InTab::PlanId,
+    ] {
         of_tab().map(|storage| storage.remove_item(what.key()));
     }
     KEEP.with_borrow_mut(Keep::discard_all)

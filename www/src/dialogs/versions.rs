@@ -1,6 +1,6 @@
 //! The dialog that lists the plans and versions saved in this browser.
 
-use headroom::base::words::{capitalised, counted};
+use headroom::base::words::capitalised;
 use headroom::format::plans;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::browser::{files, worker};
 use crate::kit::Dialog;
 use crate::kit::dialog::close;
 use crate::state::Action;
-use crate::versions::MAX_REPLACED;
+use crate::versions::MAX_CHANGED;
 
 /// The stored plans other than the open one. They are read after the first render.
 #[hook]
@@ -98,9 +98,9 @@ pub fn Versions(props: &AboutPlan) -> Html {
     html! {
         <Dialog title="Plans in this browser" class="versions" on_close={props.on_close.clone()}>
             <p class="soft">
-                { format!("A replaced plan is kept here as a version, up to the latest \
-                        {MAX_REPLACED}. Versions that you saved, unreadable ones and those from \
-                        other tabs stay until you delete them.") }
+                { format!("A replaced plan stays here until you delete it, as does a version that \
+                        you saved. Of the versions from before an edit, the latest {MAX_CHANGED} \
+                        are kept.") }
             </p>
             <table>
                 <tbody>
@@ -129,7 +129,7 @@ pub fn Versions(props: &AboutPlan) -> Html {
     }
 }
 
-/// The versions of each plan, those of the plan that was changed last first.
+/// Groups the versions by name, with the most recent group first.
 fn by_name<'a>(versions: &[&'a Listed]) -> Vec<Vec<&'a Listed>> {
     let mut plans: Vec<Vec<&Listed>> = Vec::new();
     for version in versions {
@@ -141,12 +141,12 @@ fn by_name<'a>(versions: &[&'a Listed]) -> Vec<Vec<&'a Listed>> {
     plans
 }
 
-/// The earlier versions of a plan, folded.
+/// Older entries with the same name, folded. They may be different plans.
 fn earlier(versions: &[&Listed], row: impl Fn(&&Listed) -> Html) -> Html {
     if versions.is_empty() {
         return Html::default();
     }
-    let summary = counted(versions.len() as u64, "earlier version", "earlier versions");
+    let summary = format!("{} more with this name", versions.len());
     html! {
         <tbody class="earlier">
             <tr>

@@ -27,6 +27,8 @@ pub enum FleetAction {
     Resumed(Clusters),
     /// Opens the cluster with this index, in this view.
     Open(usize, Look),
+    /// Another tab has opened a different plan, so the user's own plan belongs to no cluster.
+    Detach,
     /// A worker has assessed a plan. `None` means that it failed.
     Rated(Rc<Plan>, Option<Shared<Rating>>),
     /// A worker has looked for the next step of a plan.

@@ -167,35 +167,88 @@ fn equal_texts_are_one_version_and_the_stronger_reason_counts() {
     assert_eq!(tab.versions()[0].time, 4);
 }
 
-#[test]
-fn the_oldest_replaced_plans_are_dropped_and_no_others() {
-    let shelf = shelf(Some("{damaged"));
-    assert!(shelf.write(EARLIER, Some("from before")));
-    let mut tab = tab(&shelf, "a");
-    tab.has_read("{damaged".to_owned(), false);
-    for time in 1..100 {
-        assert_eq!(tab.replace(&format!("plan {time}"), "", true, time), Ok(()));
-    }
-    let all = kept(&tab);
-    assert_eq!(all.len(), MAX_REPLACED + 1);
-    assert_eq!(all[0].1, "plan 98");
-    assert_eq!(all[MAX_REPLACED], (Reason::Unread, "{damaged".to_owned()));
+fn plan(name: &str, vms: u64) -> String {
+    format!("{{\"name\":\"{name}\",\"vms\":{vms}}}")
+}
+
+/// Reloads the page and edits the stored plan.
+fn edit_after_reload(shelf: &Fake, text: &str, time: u64) {
+    assert_eq!(reader(shelf, "a").replace(text, "", false, time), Ok(()));
 }
 
 #[test]
-fn the_newest_version_of_each_name_stays() {
+fn replaced_plans_are_kept_whatever_their_names_and_number() {
     let shelf = shelf(None);
+    assert!(shelf.write(EARLIER, Some("from before")));
     let mut tab = tab(&shelf, "a");
-    let plan = |name: &str, vms: u64| format!("{{\"name\":\"{name}\",\"vms\":{vms}}}");
+    let mut expected = vec!["from before".to_owned()];
+    for time in 1..60 {
+        for name in ["My cluster", "", &format!("Shop {time}")] {
+            expected.push(plan(name, time));
+            assert_eq!(tab.replace(&plan(name, time), "", true, time), Ok(()));
+        }
+    }
+    assert_eq!(
+        BTreeSet::from_iter(tab.all()),
+        BTreeSet::from_iter(expected)
+    );
+}
+
+#[test]
+fn edits_drop_only_old_states_of_edited_plans() {
+    let shelf = shelf(Some(&plan("Cork", 0)));
+    let mut tab = reader(&shelf, "a");
     assert_eq!(tab.replace(&plan("Galway", 1), "", true, 1), Ok(()));
-    assert_eq!(tab.replace(&plan("Galway", 2), "", true, 2), Ok(()));
+    edit_after_reload(&shelf, &plan("Galway", 2), 2);
     for time in 3..100 {
-        let name = if time % 2 == 0 { "Dublin" } else { "Cork" };
-        assert_eq!(tab.replace(&plan(name, time), "", true, time), Ok(()));
+        edit_after_reload(&shelf, &plan("Cork", time), time);
     }
     let all = kept(&tab);
-    assert_eq!(all.len(), MAX_REPLACED + 1);
-    assert_eq!(all[MAX_REPLACED].1, plan("Galway", 2));
+    assert_eq!(all[0].1, plan("Cork", 98));
+    assert_eq!(
+        all[MAX_CHANGED..],
+        [
+            (Reason::Changed, plan("Galway", 2)),
+            (Reason::Replaced, plan("Cork", 0))
+        ]
+    );
+}
+
+#[test]
+fn a_viewed_cluster_becomes_a_version_only_if_some_tab_edits_it() {
+    let shelf = shelf(Some("mine"));
+    let mut tab = reader(&shelf, "a");
+    let view = |tab: &mut Keep<Fake>, text: &str, time| {
+        assert_eq!(tab.replace(text, "", true, time), Ok(()));
+        tab.mark_only_viewed();
+    };
+    view(&mut tab, "one", 1);
+    view(&mut tab, "two", 2);
+    assert_eq!(tab.replace("two, edited", "", false, 3), Ok(()));
+    view(&mut tab, "three", 4);
+    assert!(shelf.write(PLAN, Some("three, edited")));
+    tab.join("three, edited");
+    view(&mut tab, "four", 5);
+    assert_eq!(tab.all(), ["four", "three, edited", "two, edited", "mine"]);
+}
+
+#[test]
+fn a_saved_version_survives_later_edits_by_the_tab_that_wrote_it() {
+    let shelf = shelf(None);
+    let (mut a, mut b) = (tab(&shelf, "a"), tab(&shelf, "b"));
+    assert_eq!(a.replace("wanted", "", false, 1), Ok(()));
+    assert_eq!(b.keep("wanted", Reason::Foreign, 2), Ok(()));
+    assert_eq!(a.shelve("wanted", 3), Ok(()));
+    assert_eq!(a.replace("edited", "", false, 4), Ok(()));
+    assert_eq!(b.replace("other", "", false, 5), Ok(()));
+    assert_eq!(b.all(), ["other", "edited", "wanted"]);
+}
+
+#[test]
+fn a_default_name_gets_the_first_free_number() {
+    let stored = [plan("Lab", 1), plan("Lab 2", 1), "{damaged".to_owned()];
+    assert_eq!(unused_name("Lab", &stored), "Lab 3");
+    assert_eq!(unused_name("Shop", &stored), "Shop");
 }
 
 #[test]
@@ -219,11 +272,11 @@ fn what_somebody_wants_to_keep_stays_however_many_others_come() {
     let shelf = shelf(None);
     let mut tab = tab(&shelf, "a");
     assert_eq!(tab.shelve("wanted", 1), Ok(()));
-    for time in 2..2 * MAX_REPLACED as u64 + 2 {
-        assert_eq!(tab.replace(&format!("plan {time}"), "", true, time), Ok(()));
+    for time in 2..2 * MAX_CHANGED as u64 + 2 {
+        edit_after_reload(&shelf, &format!("plan {time}"), time);
     }
     let versions = tab.versions();
-    assert_eq!(versions.len(), MAX_REPLACED + 1);
+    assert_eq!(versions.len(), MAX_CHANGED + 1);
     assert_eq!(
         versions.last().map(|version| version.reason),
         Some(Reason::Kept)

@@ -24,6 +24,7 @@ impl Model {
                 self.resume_fleet(clusters);
             }
             (FleetAction::Open(index, look), _) => self.open_cluster(index, look),
+            (FleetAction::Detach, Some(clusters)) => clusters.discard_from(0),
             (FleetAction::Rated(plan, rating), Some(clusters)) => {
                 if let Some(entry) = clusters.with_plan(&plan) {
                     let cause = "The calculation failed. Reload the page.";
@@ -207,6 +208,16 @@ mod tests {
         let mut model = with_fleet();
         open(&mut model, 0);
         model.apply(Action::Merge(Rc::new(example::plan())));
+        assert_eq!(rows(&model), [("A", false), ("B", false)]);
+    }
+
+    #[test]
+    fn a_plan_with_the_same_name_does_not_replace_a_detached_cluster() {
+        let mut model = with_fleet();
+        open(&mut model, 0);
+        let namesake = Plan::empty("A", model.plan().platform);
+        model.apply(Action::Fleet(FleetAction::Detach));
+        model.apply(Action::Merge(Rc::new(namesake)));
         assert_eq!(rows(&model), [("A", false), ("B", false)]);
     }
 

@@ -10,8 +10,10 @@ use super::description::{Description, id};
 use super::inputs::{Errors, Input};
 use super::vm_rows;
 use crate::browser::page::focus_soon;
+use crate::browser::storage;
 use crate::kit::{Card, Segment, segmented};
 use crate::state::{Action, Notice, Offer};
+use crate::versions::unused_name;
 
 /// The context of the form.
 #[derive(Properties, PartialEq)]
@@ -48,7 +50,8 @@ pub fn QuickForm(props: &QuickFormProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             match form.plan() {
-                Ok(plan) => {
+                Ok(mut plan) => {
+                    plan.name = unused_name(&plan.name, &storage::all());
                     let notice = Notice::note("Created your cluster. Add details in Inventory.");
                     dispatch.emit(Action::Open(plan.into(), notice.offering(Offer::Undo)));
                 }
