@@ -97,6 +97,8 @@ struct Reader {
     is_complete: bool,
     /// When memory began to be copied, in seconds of its day.
     began: Option<f64>,
+    /// The memory that the current libvirt job sent per second of its transfer.
+    bandwidth: Option<Memory>,
     /// The last time of day that was read: lists have it in a line of its own, before the event.
     clock: Option<f64>,
     /// The start and end events, in the order of the text.
@@ -119,7 +121,13 @@ struct Half {
 impl Reader {
     /// Ends the migration that is being read, and keeps it if it completed and has any values.
     fn finish(&mut self) {
-        let one = std::mem::take(&mut self.now);
+        let mut one = std::mem::take(&mut self.now);
+        let bandwidth = self.bandwidth.take();
+        if let Some(transfer) = bandwidth.and_then(|bandwidth| transfer_time(&one, bandwidth)) {
+            // libvirt's “Setup time” covers only QEMU's part of the time outside the transfer.
+            one.setup = one.total.map(|total| total.saturating_sub(transfer));
+            one.copying = Some(transfer);
+        }
         self.began = None;
         let Logged { vm, .. } = &one;
         let nothing = Logged {
@@ -192,6 +200,10 @@ impl Reader {
             "Time elapsed" => self.now.total = time(value),
             "Memory processed" => self.now.sent = memory(),
             "Memory total" => self.now.memory = memory(),
+            "Memory bandwidth" => {
+                let per_second = value.trim().trim_end_matches("/s");
+                self.bandwidth = parse_memory(per_second, Memory::ZERO).ok();
+            }
             "Total downtime" => self.now.downtime = time(value),
             "Setup time" => {
                 self.now.setup = time(value);
@@ -287,6 +299,15 @@ impl Reader {
             ..Logged::default()
         });
     }
+}
+
+/// The transfer time of a libvirt job, or `None` if the bandwidth contradicts the job's duration.
+///
+/// QEMU reports the bandwidth of a completed job as the average over its transfer, including the
+/// final copy (`migration_calculate_complete` in `migration/migration.c`).
+fn transfer_time(job: &Logged, bandwidth: Memory) -> Option<Duration> {
+    let transfer = job.sent?.bytes() / bandwidth.bytes();
+    (transfer <= job.total?.as_secs_f64()).then(|| seconds(transfer))
 }
 
 /// Each end among one VM's `events` that directly follows a start in time, with the duration if it is known.

@@ -65,6 +65,32 @@ fn only(text: &str) -> Logged {
 }
 
 #[test]
+fn libvirt_time_outside_the_transfer_is_setup_time() {
+    let job = |(mib, elapsed): (u32, u32)| {
+        format!(
+            "Job type: Completed\nTime elapsed: {elapsed} ms\nMemory processed: {mib}.000 MiB\n\
+             Memory bandwidth: 100.000 MiB/s\nTotal downtime: 50 ms\nSetup time: 5 ms\n"
+        )
+    };
+    let log = [(200, 4_000), (800, 11_000)].map(job).concat();
+    let found = learn(
+        &Plan::empty("", PlatformId::KvmPacemaker),
+        &migrations(&log),
+    );
+    assert_eq!(found.rate.unwrap().bytes_per_second(), 100 << 20);
+    assert_eq!(found.setup, Some(Duration::from_millis(2_500)));
+}
+
+#[test]
+fn an_impossible_libvirt_bandwidth_is_ignored() {
+    for bandwidth in ["0.000", "1.000", "many"] {
+        let job = only(&LIBVIRT.replace("421.000", bandwidth));
+        assert_eq!(job.copying, Some(Duration::from_millis(9_000)));
+        assert_eq!(job.setup(), Some(Duration::from_millis(8)));
+    }
+}
+
+#[test]
 fn a_task_of_proxmox_says_everything() {
     let task = only(PROXMOX);
     assert_eq!(
@@ -83,8 +109,8 @@ fn a_task_of_proxmox_says_everything() {
 #[test]
 fn other_platforms_say_what_they_know() {
     let job = only(LIBVIRT);
-    assert_eq!(job.copying, Some(Duration::from_millis(9_000)));
-    assert_eq!(job.setup(), Some(Duration::from_millis(8)));
+    assert_eq!(job.copying.unwrap().as_millis(), 8_999);
+    assert_eq!(job.setup().unwrap().as_millis(), 100);
     let nova = only(NOVA);
     assert_eq!(
         (nova.vm.as_str(), nova.sent),

@@ -11,6 +11,7 @@
 //! it tolerates outliers. The fit assumes a share of memory in use, which is part of the result
 //! because the rate is valid only with it.
 
+use std::cmp::Reverse;
 use std::time::Duration;
 
 use crate::base::sorting::sort_by;
@@ -141,7 +142,7 @@ fn learn_from_parts(logged: &[Logged]) -> Learned {
     let in_use = known.filter_map(|one| Some((one.vm.clone(), one.sent?.min(one.memory?))));
     Learned {
         rate: middle(logged.iter().filter_map(Logged::rate)),
-        setup: middle(logged.iter().filter_map(Logged::setup)),
+        setup: median_time(logged.iter().filter_map(Logged::setup)),
         resume: shortest(logged.iter().filter_map(|one| one.downtime)),
         in_use: by_name(in_use.collect()),
     }
@@ -206,6 +207,13 @@ fn line_through(points: &[(f64, f64)]) -> Option<Learned> {
         setup: rest,
         ..Learned::default()
     })
+}
+
+/// The median, which is the mean of the two middle values of an even number.
+fn median_time(times: impl Iterator<Item = Duration> + Clone) -> Option<Duration> {
+    let lower = middle(times.clone())?;
+    let Reverse(upper) = middle(times.map(Reverse))?;
+    Some(lower + upper.saturating_sub(lower) / 2)
 }
 
 /// The one in the middle, the smaller of two.
