@@ -2,13 +2,11 @@
 
 use headroom::assess::assess;
 use headroom::assess::checks::SummaryStatus;
-use headroom::format::import::{
-    Content, File, Gathered, Opened, Options, detect_and_open_text, gather, open,
-};
+use headroom::format::import::{Opened, Options, detect_and_open_text, preview};
 use headroom::model::{CheckKind, NoteResult, Plan};
 use headroom::settings::Effort;
 use headroom::units::Memory;
-use test_support::inventories::opened;
+use test_support::inventories::{opened, sources};
 use test_support::samples::collected::COLLECTED;
 
 const HOSTS: &str = "Host,Memory (GiB),Cores\nN1.example.org,64,16\nn2,64,16\nn3,64,16\n";
@@ -61,9 +59,14 @@ fn status(plan: &Plan) -> SummaryStatus {
         .status
 }
 
+fn clusters_in_preview(files: &[(&str, &str)]) -> usize {
+    preview(&sources(files).unwrap(), &Options::default(), None).clusters
+}
+
 /// Imports the files, and checks that every rotation and its reverse give the same plan.
 #[track_caller]
 fn merged(files: &[(&str, &str)]) -> Opened {
+    assert_eq!(clusters_in_preview(files), 1);
     let first = opened(files, "");
     let mut files = files.to_vec();
     for _ in 0..files.len() {
@@ -262,15 +265,11 @@ fn other_clusters_and_snapshots_add_no_capacity() {
         (COLLECTED[3], &COLLECTED[3].replace("4096", "2048")),
     ] {
         for name in ["a", ""] {
-            let files = [one, other].map(|text| File {
-                name: name.to_owned(),
-                content: Content::Bytes(text.into()),
-            });
-            let Gathered::Sources(sources) = gather(files.into()).unwrap() else {
-                panic!("not an inventory");
-            };
-            let cause = open(&sources, &Options::default(), None).unwrap_err().cause;
-            assert!(cause.contains("has 2 clusters"), "{cause}");
+            assert_eq!(
+                clusters_in_preview(&[(name, one), (name, other)]),
+                2,
+                "{other}"
+            );
         }
     }
 }
