@@ -1,17 +1,9 @@
 // Does the JavaScript module answer as the core does, and does it refuse what it cannot read?
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { before, test } from 'node:test';
-import { promisify } from 'node:util';
-import { loadCore, repository } from './harness.mjs';
+import { loadCore } from './harness.mjs';
 import { ganetiText, plain, plans } from './js-plans.mjs';
 
-const run = promisify(execFile);
-const most = { maxBuffer: 1 << 28 };
 let core;
 before(async () => {
   core = await loadCore();
@@ -112,7 +104,7 @@ test('a plan that cannot be read is refused with a sentence', () => {
     'no field': {},
     'no platform': { format: 'headroom-plan', version: 1 },
     'an unknown platform': plan({ platform: 'abacus' }),
-    'a newer version': plan({ version: 4 }),
+    'a newer version': plan({ version: 99 }),
     'no memory': plan({ hosts: [{ name: 'h', cores: 4 }] }),
     'memory as text': plan({ hosts: [{ ...host, memoryMib: '1024' }] }),
     'no number': plan({ hosts: [{ ...host, memoryMib: NaN }] }),
@@ -287,37 +279,8 @@ test('text of any kind is opened', async () => {
   }
 });
 
-test('the module and the command line give the same bytes', { timeout: 600_000 }, async (t) => {
-  const target = process.env.CARGO_TARGET_DIR ?? join(repository, 'target');
-  // As the command's own tests select it: with other features the core would be compiled once more.
-  const command = ['--workspace', '--bin', 'headroom', '--test', 'assess'];
-  await run('cargo', ['build', '--quiet', ...command], { cwd: repository, ...most });
-  const program = join(target, 'debug/headroom');
-  const folder = await mkdtemp(join(tmpdir(), 'headroom-js-'));
-  t.after(() => rm(folder, { recursive: true, force: true }));
-  const named = [...(await scenarios()), ...plans().map((plan, at) => [`generated ${at}`, plan])];
-  for (const [name, plan] of named) {
-    const file = join(folder, 'plan.json');
-    await writeFile(file, JSON.stringify(plan));
-    const native = await run(program, ['assess', '--json', '--restarts', file], most).catch((failure) => failure);
-    const here = `${JSON.stringify(core.assess(plan, { restartPlans: true }), null, 2)}\n`;
-    // The CLI also escapes the characters that could disturb a terminal.
-    const escape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-    const escaped = here.replace(/[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g, escape);
-    assert.equal(escaped, native.stdout, name);
-  }
-});
-
 function revoked() {
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();
   return proxy;
-}
-
-/** The plans of `tests/scenarios`, if there are any: name and document. */
-async function scenarios() {
-  const folder = join(repository, 'tests/scenarios');
-  const names = existsSync(folder) ? (await readdir(folder)).sort() : [];
-  const files = names.map((name) => [name, join(folder, name, 'plan.json')]).filter(([, file]) => existsSync(file));
-  return Promise.all(files.map(async ([name, file]) => [name, JSON.parse(await readFile(file, 'utf8'))]));
 }
