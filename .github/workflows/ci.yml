@@ -5,30 +5,35 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      full:
+        description: Also run the slow checks for a release
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 jobs:
   test:
-    # .ci/run installs system packages only as root. This image has all but Pacemaker's tools:
-    # Node.js, Python, PowerShell, Chromium and Firefox.
     runs-on: ubuntu-24.04
+    # The drill needs Debian 12's packages, and the privilege to create namespaces.
+    container:
+      image: rust:1.95-bookworm
+      options: --privileged --init
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - name: Install Rust
-        run: |
-          rustup toolchain install 1.95 --profile minimal --component clippy,rustfmt
-          rustup default 1.95
-      - name: Install crm_simulate
-        run: |
-          sudo apt-get update --quiet
-          sudo apt-get install --yes --quiet --no-install-recommends pacemaker-cli-utils
-      # .ci/lint installs its pinned shellcheck and actionlint with micromamba.
+          # Without the history, every conditional check runs.
+          fetch-depth: 0
+      # The checkout belongs to the runner's user, and the container runs as root.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # PowerShell, shellcheck and actionlint are installed with micromamba.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run ${{ inputs.full && '--full' || '' }}
+        env:
+          HEADROOM_BASE: ${{ github.event.pull_request.base.sha }}

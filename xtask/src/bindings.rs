@@ -60,6 +60,8 @@ pub enum Part {
 /// What a module is optimized for.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Aim {
+    /// Build time and run-time checks, for tests.
+    Debug,
     /// Download size, for a library that may run in any JavaScript engine.
     Library,
     /// Download size, in the web app.
@@ -72,8 +74,17 @@ impl Aim {
     /// The profile in `Cargo.toml`.
     fn profile(self) -> &'static str {
         match self {
+            Aim::Debug => "dev",
             Aim::Library => "module",
             Aim::Size | Aim::Speed => "web",
+        }
+    }
+
+    /// The directory in which Cargo puts the profile's output.
+    fn directory(self) -> &'static str {
+        match self.profile() {
+            "dev" => "debug",
+            profile => profile,
         }
     }
 }
@@ -96,7 +107,7 @@ impl Module {
             Part::Library(_) => self.package.replace('-', "_"),
             Part::Program(program) | Part::ProgramInParts(program) => program.to_owned(),
         };
-        let built = target_folder().join(WASM).join(self.aim.profile());
+        let built = target_folder().join(WASM).join(self.aim.directory());
         let built = built.join(file + ".wasm");
         let folder = target_folder().join("bindings").join(self.name);
         let (first, later) = match self.part {
@@ -132,7 +143,9 @@ impl Module {
             // The level of the program is the level of the link-time optimization.
             cargo.arg("-Copt-level=s");
         }
-        cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags(self.aim));
+        if self.aim != Aim::Debug {
+            cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags(self.aim));
+        }
         Ok(cargo)
     }
 }
@@ -202,7 +215,7 @@ fn rustflags(aim: Aim) -> OsString {
     folders.sort();
     folders.push(crate::root());
     let mut flags = OsString::from(match aim {
-        Aim::Library => "",
+        Aim::Debug | Aim::Library => "",
         // Every browser that has the page's colours, `light-dark()`, has these instructions.
         Aim::Size | Aim::Speed => "-Ctarget-feature=+simd128",
     });

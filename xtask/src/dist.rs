@@ -39,20 +39,29 @@ fn write(site: &Files, folder: &Path) -> Outcome<Vec<Size>> {
         let path = folder.join(name);
         std::fs::write(&path, content).map_err(Failure::at(&path))
     };
-    let mut sizes = Vec::new();
-    for (name, content) in site {
+    let write_file = |name: &str, content: &[u8]| {
         let (gzip, brotli) = (compress::gzip(content), compress::brotli(content));
         put(name, content)?;
         put(&format!("{name}.gz"), &gzip)?;
         put(&format!("{name}.br"), &brotli)?;
-        sizes.push(Size {
-            name: name.clone(),
+        Ok(Size {
+            name: name.to_owned(),
             raw: content.len(),
             gzip: gzip.len(),
             brotli: brotli.len(),
-        });
-    }
-    Ok(sizes)
+        })
+    };
+    // Brotli takes many seconds for each module.
+    std::thread::scope(|scope| {
+        let threads: Vec<_> = site
+            .iter()
+            .map(|(name, content)| scope.spawn(|| write_file(name, content)))
+            .collect();
+        let results = threads.into_iter().map(|thread| thread.join());
+        results
+            .map(|result| result.map_err(|_| Failure::new("the compression crashed."))?)
+            .collect()
+    })
 }
 
 /// What reads inventories is loaded when one arrives, and what other views show when one is opened.

@@ -5,9 +5,9 @@
 
 use std::path::Path;
 
-use crate::bindings;
+use crate::bindings::{self, Aim, Bindings};
 use crate::failure::{Failure, Outcome};
-use crate::js;
+use crate::{js, types};
 
 /// The version of the workspace, in its Cargo.toml.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -25,11 +25,8 @@ export default async function init() {}
 ";
 
 /// Files that are taken as they are: from the repository, into the package.
-const COPIES: [(&str, &str); 9] = [
+const COPIES: [(&str, &str); 6] = [
     ("src/js/README.md", "README.md"),
-    ("docs/schema/plan-v1.schema.json", "plan-v1.schema.json"),
-    ("docs/schema/plan-v2.schema.json", "plan-v2.schema.json"),
-    ("docs/schema/plan-v3.schema.json", "plan-v3.schema.json"),
     ("docs/schema/report-v1.schema.json", "report-v1.schema.json"),
     (
         "docs/schema/clusters-v1.schema.json",
@@ -42,7 +39,11 @@ const COPIES: [(&str, &str); 9] = [
 
 /// Builds the package and writes it.
 pub fn run() -> Outcome {
-    let module = js::build()?;
+    write(&js::build(js::MODULE)?, js::MODULE.aim)
+}
+
+/// Writes the package of a built module.
+pub fn write(module: &Bindings, aim: Aim) -> Outcome {
     let folder = bindings::target_folder().join("npm/headroom");
     if folder.exists() {
         std::fs::remove_dir_all(&folder).map_err(Failure::at(&folder))?;
@@ -53,9 +54,15 @@ pub fn run() -> Outcome {
         std::fs::write(&path, content).map_err(Failure::at(&path))
     };
     put("node.js", NODE.as_bytes())?;
-    put("package.json", manifest(VERSION).as_bytes())?;
+    put("package.json", manifest(VERSION, aim).as_bytes())?;
     for (from, to) in COPIES {
         put(to, &read(&crate::root().join(from))?)?;
+    }
+    for name in plan_schemas() {
+        put(
+            &name,
+            &read(&crate::root().join("docs/schema").join(&name))?,
+        )?;
     }
     println!(
         "The npm package, version {VERSION}, is in {}.",
@@ -64,16 +71,24 @@ pub fn run() -> Outcome {
     Ok(())
 }
 
+fn plan_schemas() -> impl Iterator<Item = String> {
+    types::plan_versions().map(|version| format!("plan-v{version}.schema.json"))
+}
+
 fn read(path: &Path) -> Outcome<Vec<u8>> {
     std::fs::read(path).map_err(Failure::at(path))
 }
 
-/// The `package.json` of a version.
-fn manifest(version: &str) -> String {
+/// The `package.json` of a version. A debug build is private, so that npm refuses to publish it.
+fn manifest(version: &str, aim: Aim) -> String {
+    let is_private = aim == Aim::Debug;
+    let plans = plan_schemas().map(|name| format!(r#""./{name}": "./{name}","#));
+    let plans = Vec::from_iter(plans).join("\n    ");
     format!(
         r#"{{
   "name": "headroom",
   "version": "{version}",
+  "private": {is_private},
   "description": "High-availability capacity planning for virtualization clusters: failover capacity, migration downtime, N+1 placement",
   "keywords": ["high availability", "capacity planning", "failover", "n+1", "hyper-v", "vsphere", "proxmox", "webassembly"],
   "license": "(MIT OR Apache-2.0)",
@@ -89,9 +104,7 @@ fn manifest(version: &str) -> String {
       "default": "./headroom.js"
     }},
     "./headroom_bg.wasm": "./headroom_bg.wasm",
-    "./plan-v1.schema.json": "./plan-v1.schema.json",
-    "./plan-v2.schema.json": "./plan-v2.schema.json",
-    "./plan-v3.schema.json": "./plan-v3.schema.json",
+    {plans}
     "./report-v1.schema.json": "./report-v1.schema.json",
     "./clusters-v1.schema.json": "./clusters-v1.schema.json",
     "./module-v1.schema.json": "./module-v1.schema.json",
@@ -111,8 +124,11 @@ mod tests {
 
     #[test]
     fn every_file_that_the_package_names_is_in_it() {
-        let manifest = manifest("1.2.3");
-        assert!(manifest.contains("\"version\": \"1.2.3\""));
+        let manifest = manifest("1.2.3", Aim::Library);
+        let parsed: serde_json::Value = serde_json::from_str(&manifest).unwrap();
+        assert_eq!(parsed["version"], "1.2.3");
+        assert_eq!(parsed["private"], false);
+        assert!(parsed["exports"]["./plan-v3.schema.json"].is_string());
         let written = [
             "headroom.js",
             "headroom.d.ts",
@@ -126,7 +142,9 @@ mod tests {
             .filter_map(|word| word.strip_prefix("./"))
         {
             assert!(
-                written.contains(&named) || copied.contains(&named),
+                written.contains(&named)
+                    || copied.contains(&named)
+                    || plan_schemas().any(|name| name == named),
                 "{named}"
             );
         }

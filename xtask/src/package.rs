@@ -22,12 +22,15 @@ const PACKAGES: [&str; 10] = [
     "headroom-cli",
 ];
 
-/// Packages the crates, installs the CLI from the archives and has it assess an example.
-pub fn check() -> Outcome {
+/// Packages the crates.
+pub fn create() -> Outcome {
     let mut package = cargo();
     package.args(["package", "--quiet", "--no-verify", "--allow-dirty"]);
-    process::run(package.args(PACKAGES.iter().flat_map(|name| ["--package", name])))?;
+    process::run(package.args(PACKAGES.iter().flat_map(|name| ["--package", name])))
+}
 
+/// Installs the CLI from the archives of [`create`], and has it assess an example.
+pub fn install() -> Outcome {
     let folder = std::env::temp_dir().join(format!("headroom-packages-{}", std::process::id()));
     std::fs::create_dir_all(&folder).map_err(Failure::at(&folder))?;
     let outcome = install_and_run(&folder);

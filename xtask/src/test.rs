@@ -1,16 +1,20 @@
 //! Runs every check and test, the quick ones first. The first failure ends the run.
 //!
-//! The last step is a test runner, and nothing is printed after its summary.
+//! `HEADROOM_FULL=1` adds the checks that `docs/testing.md` lists for a release. The last step is a
+//! test runner whose summary includes its time, so nothing is printed after it.
+
+mod changes;
 
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Instant;
 
 use crate::ahead::Ahead;
-use crate::bindings::WASM;
+use crate::bindings::{Module, WASM};
 use crate::failure::{Failure, Outcome};
 use crate::process::{self, cargo, program};
 use crate::{development, dist, js, npm, package, page, tools};
+use changes::Changes;
 
 /// The target on which the core's tests run as WebAssembly: it has files and a standard output.
 const WASI: &str = "wasm32-wasip1";
@@ -37,26 +41,29 @@ const LINTS: [Step; 4] = [
 ];
 const NATIVE: Step = ("Native tests", native_tests);
 const WASI_TESTS: Step = ("Tests of the core as WebAssembly", wasm_tests);
-const RELEASE: [Step; 6] = [
-    ("Packages of the CLI", package::check),
-    ("Development build", || development::build().map(drop)),
-    ("Optimized site", dist::run),
-    ("JavaScript module and npm package", javascript),
-    ("Tools of the browser tests", browser_packages),
-    ("Tests in browsers and in Node.js", browser_tests),
-];
+const PACKAGES: Step = ("Packages of the CLI", package::create);
+const INSTALL: Step = ("Installation from the packages", package::install);
+const BROWSER_TOOLS: Step = ("Tools of the browser tests", browser_packages);
+const DEVELOPMENT: Step = ("Development build and server", development_server);
+const DEBUG_MODULE: Step = ("npm package, debug build", || javascript(js::DEBUG_MODULE));
+const RELEASE_MODULE: Step = ("npm package", || javascript(js::MODULE));
+const SITE: Step = ("Optimized site", dist::run);
+const BROWSER_TESTS: Step = ("Tests in browsers and in Node.js", browser_tests);
+
+/// The only browser test that needs the development build.
+const SERVE_TEST: &str = "tests/web/serve.test.mjs";
 
 /// Runs the steps that the options select.
 pub fn run(options: &Options) -> Outcome {
+    let is_full = std::env::var("HEADROOM_FULL").is_ok_and(|value| value == "1");
     let mut steps = LINTS.to_vec();
-    if !options.skip_native {
-        steps.push(NATIVE);
-    }
-    steps.push(WASI_TESTS);
+    steps.extend((!options.skip_native).then_some(NATIVE));
+    steps.extend(is_full.then_some(WASI_TESTS));
     let mut modules = Vec::new();
     if !options.fast {
-        steps.extend(RELEASE);
-        modules.extend(page::MODULES.into_iter().chain([js::MODULE]));
+        steps.extend(artifact_steps(is_full));
+        modules.extend(page::MODULES);
+        modules.extend(is_full.then_some(js::MODULE));
     }
     let _ahead = Ahead::start(modules)?;
     let count = steps.len();
@@ -69,6 +76,30 @@ pub fn run(options: &Options) -> Outcome {
         }
     }
     Ok(())
+}
+
+/// The steps that build and test the packages and the web app.
+fn artifact_steps(is_full: bool) -> Vec<Step> {
+    let changes = Changes::new();
+    let mut steps = vec![BROWSER_TOOLS, PACKAGES];
+    for (step @ (title, _), is_affected) in [
+        (INSTALL, changes.affect_packages()),
+        (DEVELOPMENT, changes.affect_development_build()),
+    ] {
+        if is_full || is_affected {
+            steps.push(step);
+        } else {
+            println!("Skipped, because its inputs are unchanged: {title}");
+        }
+    }
+    let module = if is_full {
+        RELEASE_MODULE
+    } else {
+        DEBUG_MODULE
+    };
+    // The site is the last build, because it compiles in the background until then.
+    steps.extend([module, SITE, BROWSER_TESTS]);
+    steps
 }
 
 fn other_lints() -> Outcome {
@@ -94,6 +125,9 @@ fn clippy_wasm() -> Outcome {
         .collect();
     selection.extend(["--lib", "--bin", "page", "--bin", "inventory"]);
     selection.extend(["--features", "headroom/js", "--target", WASM]);
+    clippy(&selection)?;
+    // The development build differs only in this feature.
+    selection.extend(["--features", "headroom-www/unsplit"]);
     clippy(&selection)
 }
 
@@ -128,9 +162,15 @@ fn wasm_tests() -> Outcome {
     process::run(test.args(native_only.iter().flat_map(|name| ["--exclude", name])))
 }
 
-fn javascript() -> Outcome {
-    js::run()?;
-    npm::run()
+fn javascript(module: Module) -> Outcome {
+    let bindings = js::build(module)?;
+    js::write(&bindings)?;
+    npm::write(&bindings, module.aim)
+}
+
+fn development_server() -> Outcome {
+    development::build()?;
+    process::run(&mut node_tests(&[SERVE_TEST.into()])?)
 }
 
 fn browser_packages() -> Outcome {
@@ -161,7 +201,7 @@ fn node_tests(files: &[PathBuf]) -> Outcome<Command> {
     Ok(node)
 }
 
-/// `tests/web/*.test.mjs`, in the order of their names.
+/// `tests/web/*.test.mjs` except [`SERVE_TEST`], in the order of their names.
 fn browser_test_files() -> Outcome<Vec<PathBuf>> {
     let folder = crate::root().join("tests/web");
     let entries = std::fs::read_dir(&folder).map_err(Failure::at(&folder))?;
@@ -173,5 +213,6 @@ fn browser_test_files() -> Outcome<Vec<PathBuf>> {
     Ok(tests
         .into_iter()
         .map(|name| PathBuf::from("tests/web").join(name))
+        .filter(|file| !file.ends_with(SERVE_TEST))
         .collect())
 }

@@ -1,12 +1,12 @@
 //! Generates TypeScript types from the published schemas, one per definition.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
 use serde_json::{Value, json};
 
 use crate::failure::{Failure, Outcome};
 
-const PLAN: &str = include_str!("../../docs/schema/plan-v3.schema.json");
 const REPORT: &str = include_str!("../../docs/schema/report-v1.schema.json");
 const MODULE: &str = include_str!("../../docs/schema/module-v1.schema.json");
 
@@ -51,11 +51,22 @@ export type LiveFigures = Omit<Extract<Live, { outcome: "converged" }>, "outcome
 /// The names of types, by the addresses at which schemas refer to them.
 type Names = BTreeMap<String, String>;
 
+fn plan_schema(version: u32) -> PathBuf {
+    crate::root().join(format!("docs/schema/plan-v{version}.schema.json"))
+}
+
+/// The versions of plan files that have a published schema.
+pub fn plan_versions() -> impl Iterator<Item = u32> {
+    (1..).take_while(|version| plan_schema(*version).is_file())
+}
+
 /// Declarations of everything that the published schemas define, and of the types of earlier releases.
 pub fn declarations() -> Outcome<String> {
-    let (mut plan, report, module) = (read(PLAN)?, read(REPORT)?, read(MODULE)?);
+    let newest = plan_schema(plan_versions().last().unwrap_or(1));
+    let plan = std::fs::read_to_string(&newest).map_err(Failure::at(&newest))?;
+    let (mut plan, report, module) = (read(&plan)?, read(REPORT)?, read(MODULE)?);
     // Each version only adds fields, so one type describes all of them.
-    plan["properties"]["version"] = json!({ "enum": [1, 2, 3] });
+    plan["properties"]["version"] = json!({ "enum": Vec::from_iter(plan_versions()) });
     let schemas = [("Plan", &plan), ("Report", &report), ("Module", &module)];
     let names = names(&schemas);
     let mut text = declaration("PlanDocument", &plan, &names);
@@ -81,8 +92,8 @@ fn read(text: &str) -> Outcome<Value> {
 
 /// What types are called. A name that several schemas define has its subject before it: `PlanPolicy`, `ReportPolicy`.
 fn names(schemas: &[(&str, &Value)]) -> Names {
-    let versions = [1, 2, 3].map(|version| format!("urn:headroom:schema:plan:{version}"));
-    let mut names = Names::from(versions.map(|address| (address, "PlanDocument".to_owned())));
+    let versions = plan_versions().map(|version| format!("urn:headroom:schema:plan:{version}"));
+    let mut names = Names::from_iter(versions.map(|address| (address, "PlanDocument".to_owned())));
     for (subject, schema) in schemas {
         for (name, _) in members(&schema["$defs"]) {
             let defines = |(_, other): &&(&str, &Value)| other["$defs"].get(name).is_some();
