@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use headroom::format::export::{KINDS, exported, why_none};
+use headroom::format::export::{exported, kinds, why_none};
 use headroom::settings::Effort;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages};
@@ -27,7 +27,7 @@ To verify a result independently (docs/proof.md):
 #[command(after_help = AFTER_HELP)]
 pub struct Arguments {
     /// The kind of file
-    #[arg(value_parser = clap::builder::PossibleValuesParser::new(KINDS.map(|(kind, _)| kind)))]
+    #[arg(value_parser = clap::builder::PossibleValuesParser::new(kinds().iter().map(|(kind, _)| *kind)))]
     kind: String,
     /// Plan files, links or inventories; “-” reads standard input
     #[arg(required = true, value_name = "FILE")]

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::document::bound;
 use super::estimate::{EstimateInput, EstimateReport};
-use super::export::{Exported, KINDS};
+use super::export::{Exported, kinds};
 use super::report::{
     self, FailoverCapacity, Migration, Opened, OpenedClusters, Options, Part, Placement,
 };
@@ -48,7 +48,7 @@ impl JsonSchema for ExportKind {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        let kinds = KINDS.map(|(kind, _)| kind);
+        let kinds: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
         json_schema!({
             "description": "A kind of file that `exportFile` writes; `docs/export.md` describes each.",
             "type": "string",

@@ -177,7 +177,7 @@ pub fn export_file(
     #[wasm_bindgen(unchecked_param_type = "ExportKind")] kind: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let (plan, kind) = (values::plan(plan)?, values::text(kind)?);
-    if !export::KINDS.iter().any(|(known, _)| *known == kind) {
+    if !export::kinds().iter().any(|(known, _)| *known == kind) {
         return Err(values::unknown_kind(&kind));
     }
     match export::exported(&plan, &kind, Effort::thorough(&plan)) {

@@ -10,7 +10,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::base::problem::{Place, Problem};
 use crate::format::estimate::request_from_json;
-use crate::format::export::KINDS;
+use crate::format::export::kinds;
 use crate::format::report::Options;
 use crate::format::{code, document};
 use crate::migration::estimate::EstimateRequest;
@@ -72,7 +72,7 @@ pub fn bytes(value: &JsValue) -> Result<Vec<u8>, JsValue> {
 
 /// The error for an unknown export kind.
 pub fn unknown_kind(kind: &str) -> JsValue {
-    let known: Vec<&str> = KINDS.iter().map(|(kind, _)| *kind).collect();
+    let known: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
     unreadable(
         &format!("The export kind “{}” is unknown.", shown(kind)),
         &format!("Use one of: {}.", known.join(", ")),

@@ -14,7 +14,7 @@ use headroom::assess::{Answers, assess};
 use headroom::base::Status;
 use headroom::cluster::HostIndex;
 use headroom::format::document;
-use headroom::format::export::{KINDS, exported};
+use headroom::format::export::{exported, kinds};
 use headroom::format::report::{FailoverCapacity, Options};
 use headroom::format::text;
 use headroom::migration::schedule::patch_night;
@@ -162,7 +162,7 @@ fn unusual(number: u64) -> impl Iterator<Item = (String, Plan)> {
 #[test]
 fn every_text_and_field_names_one_number() {
     let few = scenarios().into_iter().chain(unusual(40)).chain(shaky());
-    let in_all_files = few.flat_map(|(name, plan)| disagreeing(&name, &plan, &KINDS));
+    let in_all_files = few.flat_map(|(name, plan)| disagreeing(&name, &plan, kinds()));
     let many = unusual(300).skip(40);
     let in_reports = many.flat_map(|(name, plan)| disagreeing(&name, &plan, &[("report", "")]));
     let wrong = in_all_files.chain(in_reports);

@@ -1,6 +1,6 @@
 //! Exports: tables, scripts, reports, proofs and charts as files.
 //!
-//! [`KINDS`] lists the kinds, and `docs/export.md` describes them. Every export is text, and the same
+//! [`kinds`] lists the kinds, and `docs/export.md` describes them. Every export is text, and the same
 //! plan gives the same text everywhere. Names in a plan are untrusted, so each format escapes them.
 
 mod change;
@@ -51,6 +51,11 @@ pub struct Exported {
 }
 
 /// Every kind, with a title that names its format.
+pub fn kinds() -> &'static [(&'static str, &'static str)] {
+    &KINDS
+}
+
+/// The first 22 of [`kinds`]. The length is part of the type, so this array never grows.
 pub const KINDS: [(&str, &str); 22] = [
     ("report", "Report, Markdown"),
     ("plan", "Plan file, JSON"),
@@ -129,7 +134,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     if kind == "plan" {
         return Some(plan_file(plan));
     }
-    if !KINDS.iter().any(|(known, _)| *known == kind) || unsupported(plan, kind).is_some() {
+    if !kinds().iter().any(|(known, _)| *known == kind) || unsupported(plan, kind).is_some() {
         return None;
     }
     let chart_suffix = format!("-{kind}.svg");
