@@ -70,6 +70,7 @@ pub fn plans() -> impl Strategy<Value = Plan> {
                 costs,
                 rules,
                 import_notes,
+                pacemaker: None,
             },
         )
 }
@@ -244,7 +245,8 @@ prop_compose! {
         (name, count, memory, memory_in_use, vcpus) in
             (names(), any::<u32>(), vm_memories(), option::of(memories()), any::<u32>()),
         (cpu_reservation, memory_reservation) in (megahertz(), memories()),
-        (highly_available, host_bound, restarts_to_move) in any::<(bool, bool, bool)>(),
+        (highly_available, host_bound, restarts_to_move, migration_timeout_seconds) in
+            any::<(bool, bool, bool, Option<u32>)>(),
         power in select(vec![Power::Running, Power::Stopped]),
         priority in priorities(),
         current_hosts in vec(names(), 0..3),
@@ -262,6 +264,7 @@ prop_compose! {
             name, count, memory, memory_in_use, vcpus, cpu_reservation, memory_reservation,
             highly_available, power, priority, current_hosts, possible_owners,
             preferred_owners, anti_affinity, anti_affinity_by, affinity, affinity_by, host_bound, restarts_to_move,
+            migration_timeout_seconds,
             workload, disk, disk_used, disks, copies_on, gpu_parts, contact, rules, ids,
             local_disks, disk_write_rate,
         }

@@ -123,6 +123,7 @@ impl Draw {
             rules: (0..self.pick(&[0, 0, 1, 2]))
                 .map(|at| self.rule(at, has_places))
                 .collect(),
+            pacemaker: None,
             import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2]))
                 .map(|_| self.note())
                 .collect(),
@@ -217,6 +218,7 @@ impl Draw {
             affinity_by: self.unit(has_places).unwrap_or_default(),
             host_bound: is_placed && self.0.chance(4),
             restarts_to_move: self.0.chance(8),
+            migration_timeout_seconds: None,
             workload: Workload {
                 profile: self.pick(&[WorkloadProfile::General, WorkloadProfile::DatabaseWrite]),
                 dirty_rate: self.rate(),

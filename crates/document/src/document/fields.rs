@@ -82,6 +82,9 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub import_notes: Vec<ImportNote>,
+    /// What else decides a failover in an imported Pacemaker cluster.
+    #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
+    pub pacemaker: Option<crate::model::pacemaker::Configuration>,
     /// What the cluster must survive, and how demand is counted.
     #[serde(default, skip_serializing_if = "is_default")]
     pub policy: Policy,
@@ -221,6 +224,9 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub restarts_to_move: bool,
+    /// The time after which the cluster manager aborts a live migration.
+    #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
+    pub migration_timeout_seconds: Option<Whole>,
     /// What it does with its memory, and how long it takes to start.
     #[serde(default, skip_serializing_if = "is_default")]
     pub workload: Workload,

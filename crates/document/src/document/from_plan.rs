@@ -7,6 +7,7 @@ use serde::{Serialize, Serializer};
 
 use super::fields::FORMAT;
 use super::number::scaled;
+use crate::model::pacemaker::Configuration;
 use crate::model::{
     Disk, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports, Service, VmGroup,
 };
@@ -31,6 +32,7 @@ enum Entry<'a> {
     Services(&'a [Service]),
     Rules(&'a [PlacementRule]),
     ImportNotes(&'a [ImportNote]),
+    Pacemaker(&'a Configuration),
     Roles(&'a [PortRole]),
 }
 
@@ -60,6 +62,8 @@ impl Serialize for Document<'_> {
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
         entries.extend(settings(plan, &Plan::plain()));
+        let pacemaker = plan.pacemaker.as_deref().map(Entry::Pacemaker);
+        entries.extend(pacemaker.map(|entry| ("pacemaker", entry)));
         Object(&entries, 0).serialize(serializer)
     }
 }
@@ -87,7 +91,8 @@ pub(super) fn newest(plan: &Plan) -> Option<(&'static str, u32)> {
     let all = all.chain(newer(&plan.pools)).chain(newer(&plan.services));
     let all = all
         .chain(newer(&plan.rules))
-        .chain(newer(&plan.import_notes));
+        .chain(newer(&plan.import_notes))
+        .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     all.reduce(|first, other| if other.1 > first.1 { other } else { first })
         .filter(|(_, version)| *version > 1)
 }
@@ -197,7 +202,9 @@ impl Entry<'_> {
             Entry::Services(services) => services.is_empty(),
             Entry::Rules(rules) => rules.is_empty(),
             Entry::ImportNotes(notes) => notes.is_empty(),
-            Entry::Value(..) | Entry::FaultDomain(_) | Entry::Roles(_) => false,
+            Entry::Value(..) | Entry::FaultDomain(_) | Entry::Roles(_) | Entry::Pacemaker(_) => {
+                false
+            }
         }
     }
 }
@@ -225,6 +232,9 @@ impl Serialize for Entry<'_> {
             Entry::Services(services) => groups(services, serializer),
             Entry::Rules(rules) => groups(rules, serializer),
             Entry::ImportNotes(notes) => groups(notes, serializer),
+            Entry::Pacemaker(configuration) => {
+                super::pacemaker::to_value(configuration).serialize(serializer)
+            }
         }
     }
 }

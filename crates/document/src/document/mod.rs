@@ -23,6 +23,7 @@ mod from_plan;
 mod head;
 mod into_plan;
 mod number;
+mod pacemaker;
 #[cfg(feature = "schema")]
 mod schema;
 
@@ -46,7 +47,7 @@ use crate::settings;
 use crate::units::shown;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
-pub const VERSION: u32 = 3;
+pub const VERSION: u32 = 4;
 
 /// Writes a plan file, indented and with the fields in a fixed order.
 pub fn encode(plan: &Plan) -> String {

@@ -1,7 +1,7 @@
 //! Derives the published JSON Schema of plan files from their types.
 //!
 //! Tests compare the files in `docs/schema` with this output. Only tests enable the feature `schema`. Fields marked
-//! `since2` or `since3` are omitted from the schemas of earlier versions, which never change.
+//! `since2` to `since4` are omitted from the schemas of earlier versions, which never change.
 //!
 //! A file that matches the schema can be read. Plan validation then checks whether its values make sense.
 
@@ -53,7 +53,7 @@ pub fn schema(version: u32) -> Value {
 }
 
 /// The markers of fields, and of the words of a choice, with the version that added them.
-const MARKERS: [(&str, u32); 2] = [("since2", 2), ("since3", 3)];
+const MARKERS: [(&str, u32); 3] = [("since2", 2), ("since3", 3), ("since4", 4)];
 
 /// Removes the markers, and everything that is newer than a version.
 fn as_of(version: u32, schema: &mut Value) {
@@ -100,8 +100,11 @@ pub fn bound(value: &mut Value) {
             // A property may also be named `format`.
             if fields.get("format").is_some_and(Value::is_string) {
                 let name = fields.remove("format");
-                if name.is_some_and(|name| name == "uint32") {
+                if name.as_ref().is_some_and(|name| name == "uint32") {
                     fields.insert("maximum".to_owned(), u32::MAX.into());
+                } else if name.is_some_and(|name| name == "int32") {
+                    fields.insert("minimum".to_owned(), i32::MIN.into());
+                    fields.insert("maximum".to_owned(), i32::MAX.into());
                 }
             }
             fields.values_mut().for_each(bound);

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::sorting::sort_by;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
+use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
 use crate::model::{HostGroup, Plan, PlatformId, WitnessPlace, accepted, member_name};
 
 /// The plan with numbers for names, and without contacts or other free text. Its status and the states
@@ -72,8 +73,53 @@ pub fn anonymized(plan: &Plan) -> Plan {
             names.rename([name].into_iter());
         }
     }
+    if let Some(configuration) = &mut new.pacemaker {
+        let mut resources = Numbers::new(
+            "resource",
+            configuration.resources.iter().map(|one| &one.name),
+        );
+        for (old, new) in plan.vms.iter().zip(&new.vms) {
+            let names = old.ids.first().into_iter().chain([&old.name]);
+            resources
+                .0
+                .extend(names.map(|name| (name.clone(), new.name.clone())));
+        }
+        configuration.rename_resources(&|name| resources.get(name));
+        configuration.rename_nodes(&|name| hosts.get(name));
+        rules.rename(
+            configuration
+                .colocations
+                .iter_mut()
+                .flat_map(|one| &mut one.rule),
+        );
+        rename_attributes(configuration);
+    }
     remove_free_text(&mut new);
     new
+}
+
+/// Numbers the utilization attributes that administrators have named.
+fn rename_attributes(configuration: &mut Configuration) {
+    let mut names = Numbers::new("attribute", configuration.attributes().into_iter());
+    let standard = MEMORY_ATTRIBUTES.into_iter().chain([CPU_ATTRIBUTE]);
+    names
+        .0
+        .extend(standard.map(|name| (name.to_owned(), name.to_owned())));
+    names.rename([&mut configuration.memory_attribute].into_iter());
+    let of_nodes = configuration
+        .nodes
+        .iter_mut()
+        .map(|node| &mut node.utilization);
+    let of_resources = configuration
+        .resources
+        .iter_mut()
+        .map(|one| &mut one.utilization);
+    for amounts in of_nodes.chain(of_resources) {
+        *amounts = amounts
+            .iter()
+            .map(|(name, amount)| (names.get(name), *amount))
+            .collect();
+    }
 }
 
 /// Removes the texts of import notes and the reasons of accepted risks, which may contain names.
@@ -122,12 +168,15 @@ impl Numbers {
     /// An empty name stays empty, and one that refers to nothing still refers to nothing.
     fn rename<'a>(&self, names: impl Iterator<Item = &'a mut String>) {
         for name in names.filter(|name| !name.is_empty()) {
-            *name = self
-                .0
-                .get(name)
-                .map_or("unknown", String::as_str)
-                .to_owned();
+            *name = self.get(name);
         }
+    }
+
+    fn get(&self, name: &str) -> String {
+        self.0
+            .get(name)
+            .map_or("unknown", String::as_str)
+            .to_owned()
     }
 }
 

@@ -70,8 +70,8 @@ fn open(payload: &str) -> Result<Plan, Problem> {
     let mut characters = payload.chars();
     match characters.next() {
         Some(v1::VERSION) => v1::decode(characters.as_str()),
-        Some(v2::VERSION | v2::VERSION_3 | v2::VERSION_4) => v2::decode(characters.as_str()),
-        Some(version @ ('5'..='9' | 'A'..='Z')) => Err(newer(version)),
+        Some(v2::VERSION..=v2::VERSION_5) => v2::decode(characters.as_str()),
+        Some(version @ ('6'..='9' | 'A'..='Z')) => Err(newer(version)),
         _ => Err(not_a_link()),
     }
 }
@@ -128,7 +128,7 @@ fn newer(version: char) -> Problem {
         Place::Text,
         format!(
             "The link has version {version}, but this release of Headroom reads only up to version {}.",
-            v2::VERSION_4
+            v2::VERSION_5
         ),
         "Reload the web app or update the CLI, then open the link again.",
     )

@@ -8,7 +8,9 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 use super::anonymous::remove_free_text;
-use crate::model::{HostGroup, Plan, VmGroup, WitnessPlace, member_name};
+use crate::model::{
+    CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, WitnessPlace, member_name,
+};
 
 /// Most hosts of a group whose names are looked up; no cluster has more.
 const MAX_LOOKED_UP: u32 = 1_000;
@@ -76,10 +78,16 @@ pub fn without_names(plan: &Plan) -> Plan {
         storage,
         pools,
         services: Vec::new(),
+        pacemaker: None,
         ..plan.clone()
     };
     for rule in &mut short.rules {
         rule.name = rules.number(std::mem::take(&mut rule.name));
+    }
+    if plan.pacemaker_configuration().is_some() {
+        // The Pacemaker configuration refers to single VMs, and the restart check depends on it.
+        let note = ImportNote::new(CheckKind::Restart, NoteResult::NotExported, "");
+        short.import_notes.push(note);
     }
     remove_free_text(&mut short);
     short

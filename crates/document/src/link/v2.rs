@@ -1,4 +1,4 @@
-//! Link versions 2 to 4, which contain plan files of versions 1 to 3.
+//! Link versions 2 to 5, which contain plan files of versions 1 to 4.
 //!
 //! All are packed in the same way: the version's digit, then base64url without padding of
 //!
@@ -22,6 +22,8 @@ pub(super) const VERSION: char = '2';
 pub(super) const VERSION_3: char = '3';
 /// First character of a payload with a document of version 3.
 pub(super) const VERSION_4: char = '4';
+/// First character of a payload with a document of version 4.
+pub(super) const VERSION_5: char = '5';
 
 const CHECKSUM_BYTES: usize = 3;
 /// The field that links omit, because its value is implied.
@@ -35,7 +37,8 @@ pub(super) fn encode(plan: &Plan) -> String {
     let version = match document["version"].as_u64() {
         Some(1) => VERSION,
         Some(2) => VERSION_3,
-        _ => VERSION_4,
+        Some(3) => VERSION_4,
+        _ => VERSION_5,
     };
     let packed = link_codec::pack(&document);
     bytes::seal::<CHECKSUM_BYTES>(version, &[packed.len()], &packed)

@@ -141,7 +141,7 @@ problems! {
             "Tolerate fewer failures, or add hosts.";
         VM_FITS_NO_HOST = 1017, [Warning],
             "A VM is too large for every host.",
-            "Make the VM smaller, or add a larger host.";
+            "Shrinking a VM usually needs a restart. Make the VM smaller, or add a larger host.";
         AFFINITY_BROKEN = 1018, [Warning],
             "VMs that must share a host currently run on several hosts, so they are assessed individually.",
             "Move the VMs to one host, or remove the rule.";
@@ -215,7 +215,7 @@ problems! {
             "Check quorum.device.votes in corosync.conf.";
         TWO_NODE_IGNORED = 1084, [Warning],
             "The two_node option is ignored. It needs Corosync, exactly two hosts and no quorum device.",
-            "Remove the option.";
+            "Changing quorum options can require stopping the cluster and all its VMs. Remove the option in a maintenance window.";
         TWO_NODE_WITHOUT_FENCING = 1085, [Warning],
             "With the two_node option on Proxmox VE, a network split can start a VM on both hosts.",
             "Use a quorum device instead.";
@@ -350,22 +350,22 @@ problems! {
             see "platforms.md";
         VM_VCPU_LIMIT = 2009, [Warning],
             "A VM has more vCPUs than the platform supports.",
-            "Make the VM smaller, or upgrade the platform.",
+            "Shrinking a VM usually needs a restart. Make the VM smaller, or upgrade the platform.",
             see "platforms.md";
         VM_MEMORY_LIMIT = 2010, [Warning],
             "A VM has more memory than the platform supports.",
-            "Make the VM smaller, or upgrade the platform.",
+            "Shrinking a VM usually needs a restart. Make the VM smaller, or upgrade the platform.",
             see "platforms.md";
         HOST_VCPU_LIMIT = 2011, [Warning],
             "A host runs more vCPUs than the platform supports, now or after the tolerated failures.",
-            "Give VMs fewer vCPUs, or add hosts.",
+            "Shrinking a VM usually needs a restart. Give VMs fewer vCPUs, or add hosts.",
             see "platforms.md";
         UNSUPPORTED_POST_COPY = 2012, [Warning],
             "The platform does not support post-copy migration, so pre-copy is assumed.",
             "Clear the migration method.";
         VCPUS_EXCEED_CORES = 2013, [Warning],
             "A VM has more vCPUs than a host has cores, so it may run slowly or fail to start there.",
-            "Give the VM fewer vCPUs, or check that the host has enough logical processors.";
+            "Shrinking a VM usually needs a restart. Give the VM fewer vCPUs, or check that the host has enough logical processors.";
         UNSUPPORTED_STORAGE = 2014, [Warning],
             "The platform does not support the storage type, so its data counts as lost.",
             "Choose another storage type or platform.";
@@ -373,6 +373,10 @@ problems! {
             "The plan counts consumed memory, but the platform allocates all configured memory when a VM starts. \
              Configured memory is counted instead.",
             "Choose configured memory.";
+        MIGRATION_MAY_TIME_OUT = 2016, [Warning],
+            "A VM's live migration may exceed its timeout. Pacemaker then stops and restarts the VM.",
+            "Raise the timeout, use a faster migration network, or enter measured values.",
+            see "export.md#migration-timeouts";
     }
 
     "Internal checks" {
@@ -480,7 +484,7 @@ problems! {
             "Bring the node online to include its capacity.";
         GANETI_LOCAL_DISKS = 3308, [Warning],
             "Ganeti instances with local disks would restart without their data.",
-            "Use DRBD or shared storage.";
+            "Converting disks needs a shutdown of the instance. Use DRBD or shared storage.";
         GANETI_NO_SECONDARY = 3309, [Warning],
             "A Ganeti instance uses DRBD but has no secondary node.",
             "Assign a secondary node.";

@@ -1,7 +1,8 @@
-//! What differs for a KVM cluster that Pacemaker does not manage.
+//! What depends on the manager of a KVM cluster.
 
 use std::time::Duration;
 
+use super::pacemaker::Configuration;
 use super::platform::{Fact, Failover, Heartbeats};
 use super::{ClusterManager, Plan, PlatformId};
 
@@ -15,9 +16,18 @@ impl Plan {
         manager.filter(|manager| is_kvm && *manager != ClusterManager::Pacemaker)
     }
 
+    /// The imported Pacemaker configuration, unless the plan now has another platform or manager.
+    pub fn pacemaker_configuration(&self) -> Option<&Configuration> {
+        let applies = self.platform == PlatformId::KvmPacemaker && self.foreign_manager().is_none();
+        self.pacemaker.as_deref().filter(|_| applies)
+    }
+
     /// The failover timers and limits for the plan's platform, cluster manager and number of hosts.
     pub fn failover(&self) -> Failover {
         let platform = self.platform.failover().with_hosts(self.host_count());
+        if let Some(configuration) = self.pacemaker_configuration() {
+            return with_imported_timers(platform, configuration);
+        }
         if self.foreign_manager().is_none() {
             return platform;
         }
@@ -33,4 +43,27 @@ impl Plan {
             ..platform
         }
     }
+}
+
+fn with_imported_timers(mut timers: Failover, configuration: &Configuration) -> Failover {
+    const COROSYNC: &str = "the cluster's corosync.conf";
+    let duration = |milliseconds: u32| Duration::from_millis(milliseconds.into());
+    if let Some(token) = configuration.token_milliseconds {
+        let heartbeats = Heartbeats {
+            interval: None,
+            silence: duration(token),
+        };
+        timers.heartbeats = Fact::read(heartbeats, COROSYNC);
+    }
+    if let Some(consensus) = configuration.consensus_milliseconds {
+        timers.decision = Fact::read(duration(consensus), COROSYNC);
+    }
+    let delay = configuration.fencing_delay(|_| true);
+    if !delay.is_zero() {
+        timers.fencing = Fact::unverified(
+            timers.fencing.value + delay,
+            "the configured fencing delay, and the assumption that a host powers off within seconds",
+        );
+    }
+    timers
 }

@@ -11,6 +11,7 @@ mod manager;
 mod names;
 mod network;
 mod operations;
+pub mod pacemaker;
 mod plan;
 pub mod platform;
 mod policy;

@@ -50,6 +50,9 @@ pub struct Plan {
     pub rules: Vec<PlacementRule>,
     /// Findings of the import that affect the verdict.
     pub import_notes: Vec<ImportNote>,
+    /// What else decides a failover in an imported Pacemaker cluster.
+    #[serde(default)]
+    pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
 }
 
 /// The size of a VM that may be added.
@@ -88,6 +91,7 @@ impl Plan {
             costs: Costs::default(),
             rules: Vec::new(),
             import_notes: Vec::new(),
+            pacemaker: None,
         }
     }
 

@@ -48,6 +48,9 @@ pub struct VmGroup {
     pub host_bound: bool,
     /// Cannot move while it runs, like a container: it is shut down and started on the other host.
     pub restarts_to_move: bool,
+    /// The time after which the cluster manager aborts a live migration; `None`: not known.
+    #[serde(default)]
+    pub migration_timeout_seconds: Option<u32>,
     /// How it changes its memory while it migrates, and how long it takes to start.
     pub workload: Workload,
     /// What its disks may grow to; `None`: not specified.
@@ -200,6 +203,7 @@ impl VmGroup {
             affinity_by: FailureUnit::Host,
             host_bound: false,
             restarts_to_move: false,
+            migration_timeout_seconds: None,
             workload: Workload::default(),
             disk: None,
             disk_used: None,

@@ -118,6 +118,9 @@ pub static VM: &[Field<VmGroup>] = &[
         .since(2),
     always!(VmGroup, host_bound: "vms[].hostBound", "Host-bound")
         .help("The VM cannot migrate or restart elsewhere, for example because of a passthrough device."),
+    optional!(VmGroup, migration_timeout_seconds: "vms[].migrationTimeoutSeconds", "Migration timeout in seconds")
+        .help("The cluster manager aborts a live migration that takes longer. Pacemaker then restarts the VM.")
+        .since(4),
     always!(VmGroup, restarts_to_move: "vms[].restartsToMove", "Restart migration")
         .help("To move, the guest is shut down and started on the other host, as containers are.")
         .since(2),

@@ -72,6 +72,7 @@ pub const WITHOUT_BEARING: &[&str] = &[
     // What travels in a migration, what vendors' own rules count, how guests write and boot.
     "vms.ids",
     "vms.restartsToMove",
+    "vms.migrationTimeoutSeconds",
     "vms.workload.",
     "vms.contact",
     // How long is searched: it decides how much is undecided, never what is said.
@@ -110,4 +111,5 @@ pub const WITHOUT_BEARING: &[&str] = &[
     "policy.scheduler",
     "policy.manager",
     "importNotes.",
+    "pacemaker.",
 ];

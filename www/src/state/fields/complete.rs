@@ -19,7 +19,7 @@ use super::{Field, IS_DYNAMIC, SETTINGS, inputs, rule_inputs};
 use crate::state::Edit;
 use crate::views::readiness::set_answer;
 
-const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v3.schema.json");
+const SCHEMA: &str = include_str!("../../../../docs/schema/plan-v4.schema.json");
 
 /// What says that it is a document, and of which version.
 const OF_THE_FORMAT: [&str; 3] = ["$schema", "format", "version"];
@@ -226,6 +226,8 @@ fn every_field_of_a_document_can_be_edited() {
     all.retain(|field| !OF_THE_FORMAT.contains(&field.as_str()));
     // An import note is a finding, so it is removed as a whole and never edited.
     all.retain(|field| !field.starts_with("importNotes[]."));
+    // The Pacemaker configuration changes through the hosts, VMs and rules that it refines.
+    all.retain(|field| !field.starts_with("pacemaker."));
     all.insert("importNotes".to_owned());
     assert!(all.len() > 80, "only {} fields found", all.len());
     let mut edited = BTreeSet::new();

@@ -10,7 +10,7 @@ use serde_json::Value;
 use test_support::oracle::fields::{KNOWN, WITHOUT_BEARING};
 use test_support::oracle::{Case, Random};
 
-const SCHEMA: &str = include_str!("../../../../../docs/schema/plan-v3.schema.json");
+const SCHEMA: &str = include_str!("../../../../../docs/schema/plan-v4.schema.json");
 
 /// Every field of documents, as a path.
 fn fields() -> BTreeSet<String> {

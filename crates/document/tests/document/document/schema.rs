@@ -10,10 +10,11 @@ use test_support::arbitrary;
 use test_support::json_schema::problems_by;
 use test_support::wording;
 
-const SCHEMAS: [&str; 3] = [
+const SCHEMAS: [&str; 4] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v4.schema.json"),
 ];
 
 /// The schemas up to this version never change.
@@ -388,7 +389,7 @@ fn check_refused(change: impl Fn(&mut Value)) {
 #[test]
 fn what_is_no_document_is_not_valid() {
     check_refused(|document| document["format"] = "other".into());
-    check_refused(|document| document["version"] = 4.into());
+    check_refused(|document| document["version"] = 5.into());
     check_refused(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
     check_refused(|document| document["platform"] = "abacus".into());
     check_refused(|document| document["memory"] = 1.into());

@@ -249,7 +249,7 @@ fn each_kind_of_wrong_link_has_its_own_sentence() {
     refused("1", "E3102", &[]);
     refused(&payload[..payload.len() - 9], "E3102", &["9"]);
     refused(&format!("{}…", &payload[..60]), "E3102", &[]);
-    refused(&payload.replacen('2', "5", 1), "E3104", &["5"]);
+    refused(&payload.replacen('2', "6", 1), "E3104", &["5"]);
     let flipped = if payload.ends_with('A') { "w" } else { "A" };
     let damaged = format!("{}{flipped}{}", &payload[..40], &payload[41..]);
     refused(&damaged, "E3103", &[]);

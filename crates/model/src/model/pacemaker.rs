@@ -1,0 +1,285 @@
+//! The parts of an imported Pacemaker configuration that hosts, VMs and rules cannot express.
+//!
+//! They refine the plan and never override an edit: `docs/pacemaker.md` states how the two combine. An entry that
+//! names no host, VM or resource is ignored.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::Priority;
+
+/// Pacemaker's highest score.
+pub const INFINITY: i32 = 1_000_000;
+/// The utilization attributes that hold memory in MiB. The resource agents set the first two.
+pub const MEMORY_ATTRIBUTES: [&str; 5] = ["hv_memory", "host_memory", "memory", "ram", "mem"];
+/// The utilization attribute that holds CPUs.
+pub const CPU_ATTRIBUTE: &str = "cpu";
+/// The most nodes, and the most utilization attributes. Links limit the keys of an object.
+pub const MAX_NAMES: usize = 200;
+
+/// Adds two scores. Minus infinity outweighs infinity.
+pub fn add_scores(one: i32, other: i32) -> i32 {
+    if one.min(other) <= -INFINITY {
+        -INFINITY
+    } else if one.max(other) >= INFINITY {
+        INFINITY
+    } else {
+        (one + other).clamp(-INFINITY, INFINITY)
+    }
+}
+
+/// The resources, constraints and timers of an imported Pacemaker cluster.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "Pacemaker")
+)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Configuration {
+    /// The utilization attribute from which the memory of hosts and VMs was read.
+    pub memory_attribute: String,
+    /// The default `resource-stickiness`, which applies to VMs that are added to the plan.
+    pub stickiness: i32,
+    /// Corosync's effective token timeout. Left out: the default.
+    pub token_milliseconds: Option<u32>,
+    /// Corosync's effective consensus timeout. Left out: the default.
+    pub consensus_milliseconds: Option<u32>,
+    /// The cluster's nodes.
+    pub nodes: Vec<Node>,
+    /// All resources in the order of the CIB. A group precedes its members.
+    pub resources: Vec<Resource>,
+    /// The colocation constraints, with resource sets expanded to pairs.
+    pub colocations: Vec<Colocation>,
+    /// The order constraints, with resource sets expanded to pairs.
+    pub orders: Vec<Order>,
+}
+
+/// A Pacemaker node.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "PacemakerNode")
+)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Node {
+    /// The name of its host.
+    pub name: String,
+    /// Its capacity by attribute. A missing attribute counts as 0.
+    pub utilization: BTreeMap<String, u32>,
+    /// The longest configured wait before it counts as fenced.
+    pub fencing_delay_milliseconds: u32,
+    /// The only nodes that can fence it. Left out: any other node.
+    pub fenced_by: Vec<String>,
+}
+
+/// What a Pacemaker resource is.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "PacemakerResourceKind")
+)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum ResourceKind {
+    /// A primitive that runs a VM of the plan.
+    #[default]
+    Vm,
+    /// Any other primitive, such as a fence device.
+    Primitive,
+    /// Primitives that share a node and start one after another.
+    Group,
+    /// A primitive or group that runs once on each of several nodes.
+    Clone,
+}
+
+/// A Pacemaker resource.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "PacemakerResource")
+)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Resource {
+    /// Its id. For a VM, the VM's name or id in the plan.
+    pub name: String,
+    /// What it is.
+    pub kind: ResourceKind,
+    /// Its position among the ids sorted as text, which orders colocations.
+    pub rank: u32,
+    /// The group that contains it.
+    pub group: Option<String>,
+    /// The meta-attribute `priority`.
+    pub priority: i32,
+    /// The meta-attribute `resource-stickiness`.
+    pub stickiness: i32,
+    /// Whether its target role is Stopped.
+    pub disabled: bool,
+    /// Whether Pacemaker leaves it as it is.
+    pub unmanaged: bool,
+    /// Whether `critical` is false, so that it does not affect where earlier members of its group run.
+    pub noncritical: bool,
+    /// The nodes that it ran on when the cluster was collected.
+    pub hosts: Vec<String>,
+    /// What it needs by attribute. For a clone, what one instance needs.
+    pub utilization: BTreeMap<String, u32>,
+    /// Its score by node from location constraints, node health and failures. A missing node scores 0.
+    pub scores: BTreeMap<String, i32>,
+    /// The nodes that are not possible owners only because a resource that it needs cannot run there.
+    pub indirect_bans: Vec<String>,
+    /// For a clone, the number of primitives in an instance. Left out: 1.
+    pub primitives: Option<u32>,
+    /// For a clone, the meta-attribute `clone-max`. Left out: the number of nodes.
+    pub clone_max: Option<u32>,
+    /// For a promotable clone, the meta-attribute `promoted-max`.
+    pub promoted_max: u32,
+    /// For a promotable clone, the nodes that it was promoted on.
+    pub promoted_hosts: Vec<String>,
+    /// For a promotable clone, the promotion score by node. It is not promoted on a missing node.
+    pub promotion_scores: BTreeMap<String, i32>,
+}
+
+/// A colocation of two Pacemaker resources.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "PacemakerColocation")
+)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Colocation {
+    /// The resource that is placed second.
+    pub dependent: String,
+    /// The resource that is placed first.
+    pub primary: String,
+    /// Positive: together. Negative: apart. 1000000 is `INFINITY`.
+    pub score: i32,
+    /// Whether only the promoted instances of the primary count.
+    pub promoted: bool,
+    /// Whether `influence` is false, so that the dependent does not affect a running primary.
+    pub noncritical: bool,
+    /// The rule of the plan that stands for it. If the rule is changed, the rule applies instead.
+    pub rule: Option<String>,
+}
+
+/// A start order of two Pacemaker resources.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "PacemakerOrder")
+)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Order {
+    /// The resource that starts first.
+    pub first: String,
+    /// The resource that waits for it.
+    pub then: String,
+    /// Whether it waits for a promotion.
+    pub promoted: bool,
+    /// Whether the order applies only when both start anyway.
+    pub optional: bool,
+    /// Whether `symmetrical` is false, so that a running resource is not stopped with the first.
+    pub asymmetrical: bool,
+}
+
+impl Configuration {
+    /// The resources that are VMs.
+    pub fn vms(&self) -> impl Iterator<Item = &Resource> + Clone {
+        self.resources
+            .iter()
+            .filter(|one| one.kind == ResourceKind::Vm)
+    }
+
+    /// The plan's priority for each numeric priority of a VM.
+    pub fn priority_levels(&self) -> BTreeMap<i32, Priority> {
+        let numbers: BTreeSet<i32> = self.vms().map(|vm| vm.priority).collect();
+        let level = |position: usize| match numbers.len() {
+            count @ 2.. if position + 1 == count => Priority::High,
+            3.. if position == 0 => Priority::Low,
+            _ => Priority::Medium,
+        };
+        let numbered = numbers.iter().enumerate();
+        numbered
+            .map(|(position, number)| (*number, level(position)))
+            .collect()
+    }
+
+    /// The longest fencing delay among the nodes whose names are selected.
+    pub fn fencing_delay(&self, is_selected: impl Fn(&str) -> bool) -> Duration {
+        let nodes = self.nodes.iter().filter(|node| is_selected(&node.name));
+        let longest = nodes.map(|node| node.fencing_delay_milliseconds).max();
+        Duration::from_millis(longest.unwrap_or(0).into())
+    }
+
+    /// The names of all utilization attributes.
+    pub fn attributes(&self) -> BTreeSet<&String> {
+        let of_nodes = self.nodes.iter().map(|node| &node.utilization);
+        let of_resources = self.resources.iter().map(|one| &one.utilization);
+        of_nodes
+            .chain(of_resources)
+            .flat_map(BTreeMap::keys)
+            .collect()
+    }
+
+    /// Whether it stays within [`MAX_NAMES`].
+    pub fn is_within_limits(&self) -> bool {
+        let scores = self
+            .resources
+            .iter()
+            .flat_map(|one| [&one.scores, &one.promotion_scores]);
+        let nodes: BTreeSet<&String> = scores.flat_map(BTreeMap::keys).collect();
+        nodes.len().max(self.attributes().len()) <= MAX_NAMES
+    }
+
+    /// Replaces every name of a node.
+    pub fn rename_nodes(&mut self, rename: &dyn Fn(&str) -> String) {
+        let mut names: Vec<&mut String> = Vec::new();
+        for node in &mut self.nodes {
+            names.push(&mut node.name);
+            names.extend(&mut node.fenced_by);
+        }
+        for resource in &mut self.resources {
+            names.extend(&mut resource.hosts);
+            names.extend(&mut resource.indirect_bans);
+            names.extend(&mut resource.promoted_hosts);
+            for scores in [&mut resource.scores, &mut resource.promotion_scores] {
+                *scores = scores
+                    .iter()
+                    .map(|(node, score)| (rename(node), *score))
+                    .collect();
+            }
+        }
+        for name in names {
+            *name = rename(name);
+        }
+    }
+
+    /// Replaces every name of a resource.
+    pub fn rename_resources(&mut self, rename: &dyn Fn(&str) -> String) {
+        let mut names: Vec<&mut String> = Vec::new();
+        for resource in &mut self.resources {
+            names.push(&mut resource.name);
+            names.extend(&mut resource.group);
+        }
+        for colocation in &mut self.colocations {
+            names.extend([&mut colocation.dependent, &mut colocation.primary]);
+        }
+        for order in &mut self.orders {
+            names.extend([&mut order.first, &mut order.then]);
+        }
+        for name in names {
+            *name = rename(name);
+        }
+    }
+}
