@@ -32,7 +32,9 @@ function Get-GroupName($Vm) { "SCVMM $($Vm.Name) Resources" + ($Vm.Id -eq '104' 
 function Get-GroupState($Vm) { (Test-Moving $Vm) ? 'Pending' : $Vm.State -eq 'running' ? 'Online' : 'Offline' }
 
 function Get-ClusterGroup {
-  foreach ($vm in $Lab.Vms) { @{ Name = Get-GroupName $vm; OwnerNode = $vm.Host; State = Get-GroupState $vm; Vm = $vm } }
+  foreach ($vm in $Lab.Vms) {
+    @{ Name = Get-GroupName $vm; OwnerNode = $vm.Host; State = Get-GroupState $vm; AutoFailbackType = $vm.Failback; Vm = $vm }
+  }
 }
 
 function Get-ClusterResource($InputObject) {

@@ -88,6 +88,13 @@ pvesh() {
   /cluster/ha/resources) printf '[{}' && each_vm pve_resource && echo ']' ;;
   /cluster/ha/rules) [ ! -e "$LAB/groups" ] && echo "[$(paste -s -d , "$LAB/rules")]" ;;
   /cluster/ha/groups) cat "$LAB/groups" ;;
+  /nodes/*/migrate)
+    path=${2%/migrate}
+    load "${path##*/}"
+    # The API finds only guests of the given type on the given node.
+    [ "$1 $path $3" = "create /nodes/$host/$type/$id --target" ] || exit 2
+    request "$id" "$4" "$*"
+    ;;
   /nodes/*)
     path=${2%/status/current}
     load "${path##*/}"
@@ -183,16 +190,7 @@ sleep)
     rm "$LAB/flight" && load "$flying" && host=$target && save
   fi
   ;;
-ssh)
-  case $* in *pacemaker) [ -z "${PACEMAKER-}" ] ;; *' true') ;;
-  *)
-    shift 3
-    load "$4"
-    # qm and pct find only guests of their own type on their own node.
-    case $1:$2:$type in "root@$host:qm:qemu" | "root@$host:pct:lxc") request "$4" "$5" "$*" ;; *) exit 2 ;; esac
-    ;;
-  esac
-  ;;
+ssh) [ -z "${PACEMAKER-}" ] ;;
 ha-manager)
   echo "$tool $*" >>"$LAB/log"
   [ "$FAULT" != fail ] || exit 1

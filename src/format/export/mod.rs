@@ -8,6 +8,7 @@ pub mod commands;
 mod csv;
 mod fleet;
 mod markdown;
+mod motions;
 mod steps;
 pub(crate) mod svg;
 pub(crate) mod writer;
@@ -26,6 +27,7 @@ use crate::analysis::Analysis;
 use crate::assess::{Answers, Assessment};
 use crate::chart::curves::curves;
 use crate::chart::{Drawing, hosts::hosts};
+use crate::migration::timeout;
 use crate::model::Plan;
 use crate::packing::bounds::Reason;
 use crate::placement::Answer;
@@ -256,10 +258,17 @@ fn placed(answers: &Answers) -> Option<Vec<PlacementRow>> {
 /// Every move of the maintenance window.
 fn schedule(analysis: &Analysis) -> Option<String> {
     let (answers, night) = (analysis.answers()?, analysis.patch_night()?);
-    Some(schedule_csv(
-        operations::stops(&answers.cluster, night)
-            .chain(operations::rows(&answers.cluster, &night.schedule)),
-    ))
+    let cluster = &answers.cluster;
+    let may_time_out = timeout::step_check(analysis.plan(), cluster, &answers.migration);
+    let rows = operations::rows(cluster, &night.schedule).zip(&night.schedule.steps);
+    let rows = rows.map(|(mut row, step)| {
+        if may_time_out(step) {
+            let [_wave, _vm, _from, _to, how, ..] = &mut row;
+            *how += " (may time out)";
+        }
+        row
+    });
+    Some(schedule_csv(operations::stops(cluster, night).chain(rows)))
 }
 
 /// A chart that belongs to no topic.

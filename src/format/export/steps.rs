@@ -1,15 +1,15 @@
 //! Turns the moves of an analysis into the steps of a script, each with its method and time.
 
-use super::commands::{Mode, Motion, Runbook, Task, VmMove};
+use super::commands::{Motion, Runbook, Task};
+use super::motions::Motions;
 use crate::advice::moves::{
     Advice, Move, MoveMethod, MoveTime, Moves, between, move_times, moves_towards,
 };
 use crate::assess::Answers;
-use crate::cluster::{HostIndex, VmIndex};
-use crate::model::{Plan, Power, StorageKind};
+use crate::migration::{Environment, timeout};
+use crate::model::Plan;
 use crate::placement::Answer;
 use crate::report;
-use crate::units::duration;
 
 /// The moves from where the VMs run now to the proposed placement.
 pub(super) fn to_planned(plan: &Plan, answers: &Answers) -> Runbook {
@@ -70,7 +70,17 @@ pub(super) fn proposed(plan: &Plan, answers: &Answers, moves: &Moves) -> Runbook
 
 fn about(plan: &Plan, sentences: impl Iterator<Item = String>) -> Runbook {
     let title = format!("Headroom, plan: {}", report::title(plan));
+    let speed = Environment::of(plan).network.link_speed;
+    let assumption = (timeout::restarts_vm(plan) && speed.is_default()).then(|| {
+        format!(
+            "The times assume a migration network of {}. If yours is slower, set \
+             network.linkGigabitsPerSecond and export again. Pacemaker restarts a VM whose migration \
+             times out.",
+            speed.value
+        )
+    });
     Runbook {
+        assumption,
         remarks: [title].into_iter().chain(sentences).collect(),
         tasks: Vec::new(),
     }
@@ -78,7 +88,7 @@ fn about(plan: &Plan, sentences: impl Iterator<Item = String>) -> Runbook {
 
 fn ordered_tasks(plan: &Plan, answers: &Answers, found: &Moves) -> Vec<Task> {
     let cluster = &answers.cluster;
-    let mut tasks = Vec::new();
+    let (mut tasks, mut motions) = (Vec::new(), Motions::new(plan, answers));
     let mut add = |one: &Move, task: fn(Motion) -> Task| {
         if is_start(one.time) {
             tasks.push(Task::Manual(format!(
@@ -89,8 +99,7 @@ fn ordered_tasks(plan: &Plan, answers: &Answers, found: &Moves) -> Vec<Task> {
             )));
         } else {
             let vms = cluster.unit(one.unit).vms.iter();
-            let motions = vms.map(|vm| motion(plan, answers, *vm, one.from, one.to, one.time));
-            tasks.extend(motions.map(task));
+            tasks.extend(vms.map(|vm| task(motions.motion(*vm, [one.from, one.to], one.time))));
         }
     };
     for one in &found.steps {
@@ -106,15 +115,14 @@ fn ordered_tasks(plan: &Plan, answers: &Answers, found: &Moves) -> Vec<Task> {
 fn unordered_tasks(plan: &Plan, answers: &Answers) -> Vec<Task> {
     let times = move_times(&answers.cluster, &answers.migration);
     let moves = report::placement::moves(answers).into_iter();
+    let mut motions = Motions::new(plan, answers);
     let task = |one: report::placement::Move| {
         let unit = answers.cluster.vms.get(one.vm.position())?.unit?;
         let time = times.get(unit.position()).copied();
         let time = time.filter(|time| !is_start(*time))?;
         let moved = (unit, one.from, one.to);
         let time = between(&answers.cluster, moved, time, &answers.migration);
-        Some(Task::Move(motion(
-            plan, answers, one.vm, one.from, one.to, time,
-        )))
+        Some(Task::Move(motions.motion(one.vm, [one.from, one.to], time)))
     };
     moves.filter_map(task).collect()
 }
@@ -122,41 +130,4 @@ fn unordered_tasks(plan: &Plan, answers: &Answers) -> Vec<Task> {
 /// Whether no command moves a unit, because its host is off.
 fn is_start(time: MoveTime) -> bool {
     time.way == MoveMethod::Start
-}
-
-fn motion(
-    plan: &Plan,
-    answers: &Answers,
-    vm: VmIndex,
-    from: HostIndex,
-    to: HostIndex,
-    time: MoveTime,
-) -> Motion {
-    let cluster = &answers.cluster;
-    let member = cluster.vms.get(vm.position());
-    let group = member.and_then(|vm| plan.vms.get(vm.group));
-    let way = match time.way {
-        _ if group.is_some_and(|group| group.power == Power::Stopped) => Mode::Stopped,
-        _ if group.is_some_and(|group| group.restarts_to_move) => Mode::Restarted,
-        MoveMethod::Restart => Mode::StartedAnew,
-        MoveMethod::Quick => Mode::Quick,
-        MoveMethod::Unknown if !plan.platform_facts().live_migration.value => Mode::Quick,
-        MoveMethod::Live | MoveMethod::Start | MoveMethod::Unknown => Mode::Live,
-    };
-    let likely = time.total.filter(|_| way != Mode::Stopped);
-    let id = group
-        .zip(member)
-        .and_then(|(group, vm)| group.id(vm.member));
-    Motion {
-        step: VmMove {
-            vm: cluster.vm_name(vm),
-            from: cluster.host_name(from),
-            to: cluster.host_name(to),
-            way,
-            time: likely.map_or_else(String::new, duration),
-        },
-        id: id.map(str::to_owned),
-        has_local_disks: group.is_some_and(|group| !group.copies_on.is_empty())
-            || plan.storage.kind == Some(StorageKind::Replicated),
-    }
 }

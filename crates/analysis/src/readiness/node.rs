@@ -55,10 +55,10 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "Every VM can be live migrated",
         "VMs that cannot be live migrated are interrupted whenever their host is patched.",
-        "Raise low priorities, remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth. Live migration needs Windows Server 2008 R2 or later.",
+        "Removing a device usually needs a shutdown of its VM. Raise low priorities, remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth. Live migration needs Windows Server 2008 R2 or later.",
         "Headroom's migration model",
     )
-    .elsewhere("Remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth.")
+    .elsewhere("Removing a device usually needs a shutdown of its VM. Remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth.")
     .by(moves_live),
     check(
         "N5",
@@ -74,7 +74,7 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "All hosts have the same patches and drivers",
         "A VM may fail to start on another host, and cluster validation fails.",
-        "Update all hosts in the same maintenance window.",
+        "Updates can reboot a host, so drain each host first. Update all hosts in the same maintenance window.",
         "Microsoft, Test-Cluster: validate software update levels",
     ),
     check(
@@ -82,7 +82,7 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "Hosts run only the hypervisor",
         "Additional software needs patching and can take memory from VMs.",
-        "Install Server Core, and manage the hosts remotely.",
+        "Drain a host before you reinstall it. Install Server Core, and manage the hosts remotely.",
         "Microsoft, Hyper-V best practices: Hyper-V should be the only enabled role",
     )
     .elsewhere("Run other software in VMs, and manage the hosts remotely."),
@@ -100,7 +100,7 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "There are enough drive letters for all VMs",
         "If each VM's volume needs its own drive letter, no VM can be added once the letters run out.",
-        "Use mount points, or Cluster Shared Volumes on Windows Server 2008 R2 and later.",
+        "Changing a volume's path needs a shutdown of its VMs. Use mount points, or Cluster Shared Volumes on Windows Server 2008 R2 and later.",
         "Windows: 26 letters without A, B, C, an optical drive and the witness disk",
     )
     .by(has_letters),

@@ -22,17 +22,17 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Every host network has two ports on two switches",
         "One failed cable, port or switch can isolate a healthy host.",
-        "Team ports from two adapters, one to each switch. Use Switch Embedded Teaming (2016 and later), LBFO (2012 and later) or the adapter vendor's teaming.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Team ports from two adapters, one to each switch. Use Switch Embedded Teaming (2016 and later), LBFO (2012 and later) or the adapter vendor's teaming.",
         "Microsoft, Hyper-V best practices: more than one network adapter",
     )
-    .elsewhere("Bond ports from two adapters, one to each switch.")
+    .elsewhere("This change can disconnect a host and restart its VMs, so drain the host first. Bond ports from two adapters, one to each switch.")
     .by(redundant),
     check(
         "P2",
         Warning,
         "Management, heartbeat, migration, storage and VM traffic are separated",
         "A migration that saturates a shared link can delay heartbeats and get a host evicted.",
-        "Give each role dedicated ports, or a bandwidth reservation on the team.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Give each role dedicated ports, or a bandwidth reservation on the team.",
         "Microsoft, host networks of Azure Local",
     )
     .by(traffic_is_separated),
@@ -41,7 +41,7 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Storage has two paths (MPIO, two fabrics)",
         "A single adapter or fabric is a single point of failure, even with redundant storage.",
-        "Use MPIO instead of teaming for iSCSI and Fibre Channel, including in guests that connect directly.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use MPIO instead of teaming for iSCSI and Fibre Channel, including in guests that connect directly.",
         "Microsoft, iSCSI and MPIO for failover clusters",
     )
     .by(multipath),
@@ -59,10 +59,10 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "The hyperconverged storage network is fast enough and redundant",
         "Every write waits for other hosts.",
-        "Use two ports of at least 10 Gbit/s. Storage Spaces Direct on four or more hosts needs 25 Gbit/s with RDMA.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use two ports of at least 10 Gbit/s. Storage Spaces Direct on four or more hosts needs 25 Gbit/s with RDMA.",
         "Microsoft, Storage Spaces Direct hardware requirements; Ceph and vSAN, hardware recommendations",
     )
-    .elsewhere("Use two ports of at least 10 Gbit/s, or 25 Gbit/s with flash drives.")
+    .elsewhere("This change can disconnect a host and restart its VMs, so drain the host first. Use two ports of at least 10 Gbit/s, or 25 Gbit/s with flash drives.")
     .by(storage_network),
     check(
         "P6",
@@ -86,16 +86,16 @@ pub(super) const CHECKS: &[Check] = &[
         Advice,
         "Storage and migration traffic uses several ports (such as SMB Multichannel)",
         "A single port limits throughput, and its failure restarts the transfer.",
-        "Give SMB identical ports in separate subnets, and check that all of them have traffic.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Give SMB identical ports in separate subnets, and check that all of them have traffic.",
         "Microsoft, SMB Multichannel",
     )
-    .elsewhere("Give storage and migrations several ports, and check that all of them have traffic."),
+    .elsewhere("This change can disconnect a host and restart its VMs, so drain the host first. Give storage and migrations several ports, and check that all of them have traffic."),
     check(
         "P9",
         Advice,
         "SR-IOV VMs team two virtual NICs on different adapters",
         "SR-IOV bypasses the host's virtual switch and its team.",
-        "Add a second virtual NIC on another adapter, and team both in the guest.",
+        "This change interrupts the VM's network and may need a restart. Add a second virtual NIC on another adapter, and team both in the guest.",
         "Microsoft, NIC teaming in virtual machines",
     )
     .by(sr_iov_teaming),
@@ -104,7 +104,7 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "The NIC teaming mode supports its traffic",
         "Windows Server 2022 and later do not support a virtual switch on an LBFO team. RDMA and SR-IOV bypass such a team and fail with their port.",
-        "Use Switch Embedded Teaming for VM traffic, with up to eight identical ports.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use Switch Embedded Teaming for VM traffic, with up to eight identical ports.",
         "Microsoft, Convert-LBFO2SET and NIC teaming compatibility",
     )
     .by(teams),

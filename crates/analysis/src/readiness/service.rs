@@ -18,7 +18,7 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Redundant VMs have an anti-affinity rule",
         "Two nodes of a service on the same host fail together.",
-        "Put them in an anti-affinity group, and have at least as many hosts as it has VMs.",
+        "A new rule can migrate VMs that share a host, or stop one that has no other host. Move the VMs to separate hosts first, then put them in an anti-affinity group.",
         "Microsoft, guest clustering: anti-affinity of the nodes",
     )
     .by(anti_affinity),
@@ -27,17 +27,17 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Guest clusters use a supported type of shared disk",
         "A pass-through disk binds a node to its host, and some disk types prevent backups and migration.",
-        "Use a VHD set (2016), a shared VHDX (2012 R2), iSCSI, virtual Fibre Channel or an SMB share. With a physical node, only the last three work.",
+        "Changing the disk type interrupts the guest cluster. Use a VHD set (2016), a shared VHDX (2012 R2), iSCSI, virtual Fibre Channel or an SMB share. With a physical node, only the last three work.",
         "Microsoft, guest clusters and their storage",
     )
-    .elsewhere("Use a multi-writer virtual disk, iSCSI or a file share.")
+    .elsewhere("Changing the disk type interrupts the guest cluster. Use a multi-writer virtual disk, iSCSI or a file share.")
     .by(shared_disks),
     check(
         "S3",
         Warning,
         "Monitoring detects hung applications",
         "HA restarts failed VMs, but not an application that stops responding.",
-        "Enable application monitoring or a watchdog for important services.",
+        "Adding a watchdog device needs a restart of the VM. Enable application monitoring or a watchdog for important services.",
         "Microsoft, VM monitoring in failover clusters",
     )
     .by(monitored),
@@ -64,7 +64,7 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "No guest cluster depends on a physical server",
         "A cluster that mixes VMs and physical servers has different drivers and adapters, and suits only testing.",
-        "Convert the physical server to a VM in another cluster.",
+        "The server is down during its conversion. Convert the physical server to a VM in another cluster.",
         "assumption: common advice about mixed clusters",
     )
     .by(virtual_only),

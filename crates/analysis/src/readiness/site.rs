@@ -58,7 +58,7 @@ pub(super) const CHECKS: &[Check] = &[
         Advice,
         "On-call staff have practiced a site failover",
         "A site failover is manual, and may fall to someone who has never done it.",
-        "Run a planned failover every six months.",
+        "A planned failover shuts the VMs down. Run one every six months, in a maintenance window.",
         "Microsoft, Hyper-V Replica: planned failover every six months",
     ),
     check(

@@ -172,6 +172,7 @@ fn answer(
         findings: checks::Findings::new(plan, problems),
     };
     answers.conclude(plan, beside);
+    problems.extend(crate::migration::timeout::warnings(plan, &answers.migration));
     answers
 }
 

@@ -10,6 +10,7 @@
 //! - [`band`]: ranges of times; [`help`]: changes that lead to convergence;
 //! - [`learned`]: calibration from logs;
 //! - [`stop_rules`]: the stop rules of other platforms;
+//! - [`timeout`]: migrations that the cluster manager would abort;
 //! - [`explain`]: the derivation of each number.
 //!
 //! Times are estimates of the stated models, not bounds.
@@ -29,6 +30,7 @@ pub mod schedule;
 pub mod stop_rules;
 mod sweep;
 mod threshold;
+pub mod timeout;
 mod unplanned;
 mod vm;
 

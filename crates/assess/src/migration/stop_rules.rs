@@ -103,6 +103,11 @@ const fn known(
 
 use MigrationLoop::{Rounds, Windows};
 
+/// KubeVirt's `completionTimeoutPerGiB`, and the fewest GiB that count.
+pub(super) const KUBEVIRT_TIMEOUT: (Duration, u64) = (seconds(150), 0);
+/// Nova's `live_migration_completion_timeout` per GiB, and the fewest GiB that count.
+pub(super) const NOVA_TIMEOUT: (Duration, u64) = (seconds(800), 2);
+
 /// The rules, hypervisors first.
 pub static KNOWN_RULES: [KnownRule; 13] = [
     KnownRule {
@@ -178,7 +183,7 @@ pub static KNOWN_RULES: [KnownRule; 13] = [
         "KubeVirt VEP 248: 300 ms, completion within 150 s per GiB; VEP 291: 150 ms more every 10 s, up to 1,050 ms",
     )
     .rising(Steps::Listed(&[450, 600, 750, 900, 1_050]), Each::Time(seconds(10)))
-    .given_up_after(seconds(150), 0),
+    .given_up_after(KUBEVIRT_TIMEOUT),
     known(
         "Nova (OpenStack)",
         Windows,
@@ -190,7 +195,7 @@ pub static KNOWN_RULES: [KnownRule; 13] = [
         Steps::Listed(&[95, 140, 185, 230, 275, 320, 365, 410, 455, 500]),
         Each::ForGib(seconds(75), 2),
     )
-    .given_up_after(seconds(800), 2),
+    .given_up_after(NOVA_TIMEOUT),
     known(
         "Cloud Hypervisor, first release",
         Rounds,
@@ -207,8 +212,8 @@ impl KnownRule {
     }
 
     /// With an end of patience: a time for each GiB, and the least number that counts.
-    const fn given_up_after(mut self, each_gib: Duration, least: u64) -> KnownRule {
-        self.patience = Some((each_gib, least));
+    const fn given_up_after(mut self, timeout: (Duration, u64)) -> KnownRule {
+        self.patience = Some(timeout);
         self
     }
 

@@ -91,7 +91,7 @@ pub(super) fn check_e1017_larger_than_every_host(
                 largest.exact(),
                 gpus(most_gpus),
             ),
-            "Make the VM smaller, or add a larger host.",
+            "Shrinking a VM usually needs a restart. Make the VM smaller, or add a larger host.",
         )
     });
 }

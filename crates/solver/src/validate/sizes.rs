@@ -55,7 +55,8 @@ pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
 
 /// VMs with too many vCPUs (E2009) or too much memory (E2010).
 pub(super) fn check_e2009_vms(plan: &Plan, problems: &mut Vec<Problem>) {
-    const ACTION: &str = "Make the VM smaller, or upgrade the platform.";
+    const ACTION: &str =
+        "Shrinking a VM usually needs a restart. Make the VM smaller, or upgrade the platform.";
     let sizes = plan.platform.sizes();
     let vms = || plan.vms.iter().enumerate();
     let vcpus = vms().map(|(at, vm)| (Place::Vm(at, "vms[].vcpus"), &vm.name, vm.vcpus));
@@ -132,7 +133,7 @@ pub(super) fn check_e2013_processors(
             code::VCPUS_EXCEED_CORES,
             place,
             format!("A VM with more vCPUs than a host has cores {effect}. This affects {vms}."),
-            "Give the VM fewer vCPUs, or check that the host has enough logical processors.",
+            "Shrinking a VM usually needs a restart. Give the VM fewer vCPUs, or check that the host has enough logical processors.",
         )
     });
 }
@@ -155,7 +156,7 @@ pub(super) fn check_e2011_running_vcpus(
             code::HOST_VCPU_LIMIT,
             place,
             cause,
-            "Give VMs fewer vCPUs, or add hosts.",
+            "Shrinking a VM usually needs a restart. Give VMs fewer vCPUs, or add hosts.",
         )
     };
     let mut crowded = Repeats::default();

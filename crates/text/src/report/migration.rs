@@ -2,6 +2,7 @@
 //!
 //! [`times`] has the table for each VM, and [`picture`](fn@picture) charts the same values.
 
+pub mod effects;
 pub mod estimate;
 pub mod find_out;
 pub mod learned;

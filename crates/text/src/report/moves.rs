@@ -281,7 +281,7 @@ fn notes(cluster: &Cluster, found: &Moves) -> Vec<String> {
     }
     if quick > 0 {
         notes.push(format!(
-            "{} {} a save and restore, because live migration is unavailable or does not converge.",
+            "{} {} a save and restore or a shutdown, because live migration is unavailable or does not converge.",
             counted(quick, "move", "moves"),
             verb(quick, "require"),
         ));

@@ -160,8 +160,8 @@ pub(super) fn remedy(quorum: &Quorum, loss: Loss, failures: u32) -> String {
     let remedy = usual_remedy(quorum, loss, failures);
     if failures == 1 && quorum.two_node_helps() {
         format!(
-            "{remedy} Alternatively, use Corosync's two_node option with fencing. If corosync.conf \
-             already has it, set “Corosync two_node” in the plan."
+            "{remedy} Alternatively, use Corosync's two_node option with fencing, which can require \
+             stopping the cluster and its VMs. If corosync.conf already has it, set “Corosync two_node” in the plan."
         )
     } else {
         remedy

@@ -54,11 +54,6 @@ impl Dialect {
         if self.is_powershell() { "ps1" } else { "sh" }
     }
 
-    /// Whether the tool can move a running VM by saving and restoring it.
-    pub(super) fn saves(self) -> bool {
-        !matches!(self.0, MoveTool::PowerCli | MoveTool::Proxmox)
-    }
-
     /// Where to run a script.
     pub(super) fn place(self) -> &'static str {
         match self.0 {

@@ -7,11 +7,13 @@
 #[path = "../../../compat/format/commands.rs"]
 mod compat;
 mod dialect;
+mod method;
 pub(super) mod preferences;
 mod quote;
 mod runbook;
 
 use dialect::Dialect;
+pub(super) use method::Method;
 pub(super) use runbook::{Motion, Runbook, Task};
 
 use crate::model::PlatformId;
@@ -24,7 +26,7 @@ pub use self::compat::*;
 pub enum Mode {
     /// By live migration: the VM keeps running.
     Live,
-    /// By save and restore: the VM is paused meanwhile.
+    /// By save and restore, or by a paused migration. A script whose tool has neither refuses it.
     Quick,
     /// The VM is stopped, so only its owner changes.
     Stopped,
@@ -72,10 +74,12 @@ pub fn commands(platform: PlatformId, script: &Script) -> String {
         Task::Move(Motion {
             step: step.clone(),
             id: None,
-            has_local_disks: false,
+            method: Method::new(step.way, platform.facts().move_tool),
+            longest: None,
         })
     });
     let runbook = Runbook {
+        assumption: None,
         remarks: script.remarks.clone(),
         tasks: moves.chain(script.stuck.iter().map(Task::stuck)).collect(),
     };

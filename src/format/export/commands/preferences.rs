@@ -110,7 +110,8 @@ fn remarks(analysis: &Analysis, answers: &Answers, preferences: &Preferences) ->
         remarks.push(proposed.to_owned());
     }
     if plan.platform_facts().move_tool == MoveTool::Proxmox && !preferences.list.is_empty() {
-        let failback = "With failback, which is the default, HA moves these guests back to their current node.";
+        let failback = "With failback, which is the default, HA moves these guests back to their current node \
+                        after a failover or a migration. That restarts a container.";
         remarks.push(failback.to_owned());
     }
     remarks

@@ -1,9 +1,10 @@
 //! Writes an ordered list of moves and manual steps as a script.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use super::dialect::Dialect;
-use super::{Mode, VmMove};
+use super::{Method, VmMove};
 use crate::model::platform::MoveTool;
 use crate::model::{ClusterManager, Plan};
 
@@ -12,6 +13,8 @@ use crate::model::{ClusterManager, Plan};
 pub(in crate::format::export) struct Runbook {
     /// The sentences of the header.
     pub remarks: Vec<String>,
+    /// An assumption that a shell script cannot check, and prints before its first move.
+    pub assumption: Option<String>,
     pub tasks: Vec<Task>,
 }
 
@@ -27,8 +30,9 @@ pub(in crate::format::export) struct Motion {
     pub step: VmMove,
     /// The platform's id of the VM.
     pub id: Option<String>,
-    /// Whether the VM's disks are replicated between local storages.
-    pub has_local_disks: bool,
+    pub method: Method,
+    /// The time that the cluster's timeout must allow. `Duration::MAX` if no timeout is enough.
+    pub longest: Option<Duration>,
 }
 
 impl Task {
@@ -55,31 +59,12 @@ impl Motion {
     }
 
     /// The method and the estimated time.
-    fn summary(&self, saves: bool) -> String {
-        let method = match self.step.way {
-            Mode::Live => "live migration",
-            Mode::Quick if saves => "save and restore",
-            Mode::Quick => return "live migration, which may not converge".to_owned(),
-            Mode::Stopped => "stopped VM",
-            Mode::Restarted => "shutdown and restart",
-            Mode::StartedAnew => "shutdown and restart, because the CPUs are incompatible",
-        };
-        match self.step.time.as_str() {
-            "" => method.to_owned(),
-            time => format!("{method}, about {time}"),
-        }
-    }
-
-    /// The method as the templates name it.
-    fn mode(&self, tool: MoveTool) -> &'static str {
-        match self.step.way {
-            Mode::Live | Mode::Quick if self.has_local_disks && tool == MoveTool::Proxmox => {
-                "live-with-disks"
-            }
-            Mode::Live => "live",
-            Mode::Quick => "quick",
-            Mode::Stopped => "stopped",
-            Mode::Restarted | Mode::StartedAnew => "restart",
+    fn summary(&self) -> String {
+        let (label, time) = (self.method.label(), &self.step.time);
+        if time.is_empty() || self.method.refusal().is_some() {
+            label.to_owned()
+        } else {
+            format!("{label}, about {time}")
         }
     }
 
@@ -95,16 +80,25 @@ impl Motion {
             } else {
                 "The script cannot pass these names safely."
             };
-            return manual(dialect, &format!("{}. {reason}", self.instruction()));
+            let refusal = self.method.refusal().unwrap_or_default();
+            let text = format!("{}. {reason} {refusal}", self.instruction());
+            return manual(dialect, text.trim_end());
         }
-        let fields: [(&str, &[&str]); 7] = [
-            ("Mode", &[self.mode(dialect.0)]),
+        let seconds = self.longest.map(|time| match time {
+            Duration::MAX => "unbounded".to_owned(),
+            _ => time.as_secs().saturating_add(1).to_string(),
+        });
+        let (seconds, refusal) = (seconds.as_deref(), self.method.refusal());
+        let fields: [(&str, &[&str]); 9] = [
+            ("Mode", &[self.method.keyword()]),
             ("Id", id.as_slice()),
             ("Name", &[name]),
             ("From", &[&self.step.from]),
             ("To", &[&self.step.to]),
             ("Earlier", route.get(..leg).unwrap_or_default()),
             ("Later", route.get(leg + 2..).unwrap_or_default()),
+            ("Seconds", seconds.as_slice()),
+            ("Refusal", refusal.as_slice()),
         ];
         dialect.step("move", &fields)
     }
@@ -130,6 +124,13 @@ impl Runbook {
         if self.tasks.is_empty() {
             return text;
         }
+        let is_refused =
+            |task: &Task| matches!(task, Task::Move(one) if one.method.refusal().is_some());
+        if self.tasks.iter().any(is_refused) {
+            text += &dialect.comment(
+                "Warning: a move is predicted to fail, so the script stops before its first step.",
+            );
+        }
         text += &dialect.comment(dialect.place());
         text += &dialect.comment(if dialect.is_powershell() {
             "Try it with -DryRun first. If it stops, fix the cause and run it again."
@@ -146,6 +147,9 @@ impl Runbook {
             }
         }
         let (mut steps, all) = (String::new(), self.tasks.len());
+        if let Some(assumption) = &self.assumption {
+            steps += &dialect.step("note", &[("Note", &[assumption])]);
+        }
         for (number, task) in (1..).zip(&self.tasks) {
             let (summary, line) = match task {
                 Task::Manual(what) => ("manual step".to_owned(), manual(dialect, what)),
@@ -153,7 +157,7 @@ impl Runbook {
                     let (route, leg) = routes.entry(motion.vm()).or_default();
                     let line = motion.line(dialect, route, *leg);
                     *leg += 1;
-                    (motion.summary(dialect.saves()), line)
+                    (motion.summary(), line)
                 }
             };
             steps += "  ";
@@ -189,11 +193,13 @@ impl Runbook {
             text += &dialect.comment(&match task {
                 Task::Manual(what) => format!("{number}. {what}"),
                 Task::Move(motion) => {
-                    format!(
-                        "{number}. {}: {}.",
-                        motion.instruction(),
-                        motion.summary(false)
-                    )
+                    let instruction = motion.instruction();
+                    match motion.method.refusal() {
+                        Some(reason) => {
+                            format!("{number}. Do not start this step. {instruction}. {reason}")
+                        }
+                        None => format!("{number}. {instruction}: {}.", motion.summary()),
+                    }
                 }
             });
         }

@@ -30,7 +30,7 @@ END
   if [ -n "$secondary" ] && [ -z "$earlier" ] && [ "$secondary" != "$to" ]; then
     stop "An instance on DRBD can move only to its secondary node, $secondary."
   fi
-  case $mode:$always_failover in live*:Y | live*:True | quick:Y | quick:True)
+  case $mode:$always_failover in live*:Y | live*:True | paused:Y | paused:True)
     stop 'Ganeti would restart the instance, because always_failover is set.'
     ;;
   esac
@@ -38,8 +38,8 @@ END
 
 migrate() {
   case $mode in
-  live*) set -- migrate ;;
-  quick) set -- migrate --non-live ;;
+  live*) set -- migrate --migration-mode=live ;;
+  paused) set -- migrate --non-live ;;
   *) set -- failover ;;
   esac
   gnt-instance "$@" --force --target-node="$to" "$vm"

@@ -30,6 +30,10 @@ function Invoke-Main {
       Stop-Script $step "The VM already has the preferred owners $owners. Remove them, or add them to the plan."
     }
     Write-Host "$($step.Title)restarts on $($step.To) if $($step.From) fails"
+    # Failback has no effect until a group has preferred owners.
+    if ($group.AutoFailbackType -eq 1) {
+      Write-Host "$($step.Title)allows failback, so it will move back whenever $($step.From) rejoins the cluster"
+    }
   }
   if ($DryRun) { Write-Host 'Dry run: all checks passed. Nothing was changed.'; return }
   foreach ($group in @(Get-ClusterGroup)) {

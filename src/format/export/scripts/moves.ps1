@@ -37,6 +37,7 @@ function Assert-Steps {
     $step.Todo = -not (Test-Place $step $place (@($step.To) + $step.Later))
     $result = 'already done'
     if ($step.Todo) {
+      if ($step.Refusal) { Stop-Script $step $step.Refusal }
       if (-not (Test-Place $step $place (@($step.From) + $step.Earlier))) { Stop-Surprise $step $place $step.From }
       Assert-Target $step
       $result = if (Test-Movable $step) { $step.Mode } else { 'manual' }

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The parts of a script share their variables.
 timeout=${HEADROOM_TIMEOUT:-3600} interval=${HEADROOM_INTERVAL:-5}
-confirmed=0 todo='' pending='' filling='' tight='' after_manual=''
+confirmed=0 todo='' pending='' methods='' filling='' tight='' after_manual='' restart_help=''
 
 # Runs the function $1 for each step.
 each() {
@@ -9,12 +9,18 @@ each() {
   context=''
 }
 
-# Arguments: method, id, name, source, target, and the VM's hosts before and after this step.
+# Arguments: method, id, name, source, target, the VM's hosts before and after this step, the
+# seconds that its migration may take, and the reason why the move is refused.
 move() {
   number=$((number + 1)) mode=$1 id=$2 name=$3 from=$4 to=$5 earlier=${6-} later=${7-}
+  seconds=${8-} refusal=${9-}
   context="Step $number, $name from $from to $to: " expected=running
   if [ "$mode" = stopped ]; then expected=stopped; fi
   "$phase"
+}
+
+note() {
+  if [ "$phase" = check ]; then printf 'Note: %s\n' "$1"; fi
 }
 
 manual() {
@@ -62,8 +68,10 @@ check() {
     fi
     return 0
   fi
+  [ "$mode" != refused ] || stop "$refusal"
   is_on "$earlier $from" || surprise "$from"
   check_target
+  methods="$methods $vm>$to $mode ${seconds:-0}"
   todo="$todo $number" pending="$pending $vm>$to" filling="$filling $to"
   if has "$filling" "$from"; then tight="$tight $from"; fi
 }
@@ -100,7 +108,7 @@ run() {
       current=$number target=$to
       each recheck
     )
-    can_move || stop "Shut the VM down and start it on $to. Then run this script again."
+    can_move || stop "${restart_help:-Shut the VM down and start it on $to.} Then run this script again."
     printf '%smoving\n' "$context"
     migrate || stop 'The move failed. Fix the cause, then run this script again.'
   fi

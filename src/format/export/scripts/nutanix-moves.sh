@@ -53,6 +53,6 @@ can_move() {
 check_move() { :; }
 
 migrate() {
-  if [ "$mode" = quick ]; then live=false; else live=true; fi
+  if [ "$mode" = paused ]; then live=false; else live=true; fi
   acli vm.migrate "$vm" host="$target_uuid" live="$live"
 }

@@ -1,4 +1,7 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The parts of a script share their variables.
+alternatives='You can also export a new script with a faster migration network, with the measured dirty'
+alternatives="$alternatives rate, or with restartsToMove for this VM, which moves it by a restart."
+
 on_host() {
   uri="qemu+ssh://$1/system"
   shift
@@ -70,6 +73,7 @@ can_migrate() {
 }
 
 can_move() {
+  restart_help=${resource:+Set allow-migrate=false on the resource $vm, so that Pacemaker restarts it on $to.}
   [ "$mode" != restart ] || { [ -n "$resource" ] && ! can_migrate; }
 }
 
@@ -78,18 +82,59 @@ add_constraint() {
     "<rsc_location id=\"headroom-move-$vm\" rsc=\"$vm\" node=\"$to\" score=\"INFINITY\"/>"
 }
 
-# Tries the move on the copy. It may affect only VMs that the plan sends the same way.
-try_move() {
-  verb=Move
-  if [ "$mode" != restart ]; then
-    verb=Migrate
-    can_migrate || stop "Pacemaker would restart the VM. Set allow-migrate=true on the resource $vm."
-  fi
+# Stops unless the resource migrates in the way that the step names.
+check_method() {
+  [ "$mode" != restart ] || return 0
+  [ "$mode" != paused ] ||
+    stop 'Pacemaker can only migrate this VM live, which is not predicted to finish.' "$alternatives"
+  can_migrate || stop "Pacemaker would restart the VM. Set allow-migrate=true on the resource $vm."
+  case $mode in live-*)
+    crm_resource --resource "$vm" --get-parameter migrate_options 2>/dev/null | grep -q -e "--${mode#live-}" ||
+      stop "The plan assumes --${mode#live-}, which the parameter migrate_options lacks." \
+        'Correct the plan, or add the option, which restarts the VM.'
+    ;;
+  esac
+}
+
+# Stops if a migration of the last simulation may time out. The transition graph has the effective
+# timeouts. Migrations of one transition share the network, so their times are added.
+check_timeouts() {
+  overrun=$(awk -F '"' -v methods="$methods" -v to="$to" '
+    BEGIN { for (i = split(methods, word, " "); i > 2; i--) seconds[word[i - 2]] = word[i] }
+    /<rsc_op / { is_migration = / operation="migrate_to"/ && !/\/>/ }
+    is_migration && /<primitive / { id = $2 }
+    is_migration && /<attributes / {
+      is_migration = 0
+      limit = match($0, /CRM_meta_timeout="[0-9]+/) ? substr($0, RSTART + 18, RLENGTH - 18) / 1000 : 0
+      if (first == "" || limit < shortest) { first = id; shortest = limit }
+      if (seconds[id ">" to] == "unbounded") endless = id; else total += seconds[id ">" to]
+    }
+    END {
+      if (endless != "") print "Live migration of " endless " may not converge, and Pacemaker would then restart the VM."
+      else if (total > shortest) print "Live migration may take " total " s, but Pacemaker restarts " first \
+        " after " shortest " s. Raise its migrate_to timeout, which restarts nothing, and run this script again."
+    }' "$work/graph.xml") || stop 'Cannot read the migration timeouts.'
+  [ -z "$overrun" ] || stop "$overrun" "$alternatives"
+}
+
+simulate_move() {
+  check_method
   on_copy add_constraint || stop 'Cannot add a constraint to a copy of the CIB.'
   simulate
-  others=$(echo "$actions" | awk -v verb="$verb" -v from="$from" -v to="$to" -v pending="$pending " \
-    'NF && !($1 == verb && $4 "" == from && $6 "" == to && index(pending, " " $2 ">" to " "))')
-  [ -z "$others" ] || stop "Pacemaker would do something that is not in the plan: $others"
+  check_timeouts
+}
+
+# Tries the move on the copy. It may affect only VMs that the plan sends the same way, each by the
+# method of its own step.
+try_move() {
+  simulate_move
+  others=$(echo "$actions" | awk -v from="$from" -v to="$to" -v methods="$methods" '
+    { method = $1 == "Migrate" ? "live" : $1 == "Move" ? "restart" : "none" }
+    NF && !($4 "" == from && $6 "" == to && index(methods, " " $2 ">" to " " method))')
+  [ -z "$others" ] ||
+    stop "Pacemaker would do something that is not in the plan: $others." \
+      'Move, Restart and Stop shut a VM down. Check the groups, colocations and order constraints,' \
+      'or make this move yourself in a maintenance window.'
   [ "$(on_copy crm_resource --resource "$vm" --locate --quiet)" = "$to" ] ||
     stop 'Pacemaker would not move the VM. Check its constraints, stickiness and utilization.'
   on_copy delete_constraints headroom-move-
@@ -99,12 +144,24 @@ try_move() {
 }
 
 check_move() {
-  if [ -n "$resource" ] && [ -z "$after_manual" ]; then try_move; fi
+  [ -n "$resource" ] || return 0
+  if [ -z "$after_manual" ]; then
+    try_move
+  else
+    # The copy lacks the result of the manual step, so the other checks wait until the move is due.
+    simulate_move
+    on_copy delete_constraints headroom-move-
+  fi
 }
 
 migrate() {
   if [ -z "$resource" ]; then
-    case $mode in live*) set -- --live ;; stopped) set -- --offline ;; esac
+    case $mode in
+    live) set -- --live ;;
+    live-auto-converge) set -- --live --auto-converge ;;
+    live-postcopy) set -- --live --postcopy --postcopy-after-precopy ;;
+    stopped) set -- --offline ;;
+    esac
     on_host "$from" migrate "$@" --persistent --undefinesource --domain "$vm" --desturi "qemu+ssh://$to/system"
     return
   fi

@@ -79,8 +79,8 @@ on_copy() (
 
 # Lets Pacemaker's scheduler act on the copy. Sets $actions, without those on fence devices.
 simulate() {
-  crm_simulate --xml-file "$copy" --simulate --save-output "$work/next.xml" >"$work/log" ||
-    stop 'crm_simulate failed.'
+  crm_simulate --xml-file "$copy" --simulate --save-output "$work/next.xml" \
+    --save-graph "$work/graph.xml" >"$work/log" || stop 'crm_simulate failed.'
   grep -q '^Transition Summary' "$work/log" || stop 'The output of crm_simulate was not recognized.'
   mv "$work/next.xml" "$copy"
   devices=$(echo "$status" | awk '$3 ~ /^stonith:/ { printf " %s ", $2 }')

@@ -33,10 +33,8 @@ main() {
     esac
   done
   prepare
-  if [ -z "$undo" ]; then
-    steps
-    check_preferences
-  fi
+  [ -n "$undo" ] || steps
+  check_preferences
   if [ -n "$dry_run" ]; then
     echo 'Dry run: all checks passed. Nothing was changed.'
   else

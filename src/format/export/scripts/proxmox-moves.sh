@@ -1,10 +1,4 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The parts of a script share their variables.
-reachable=''
-
-on_source() {
-  ssh -n -o BatchMode=yes "root@$from" "$@"
-}
-
 prepare() {
   read_resources
   managed=$(table /cluster/ha/resources sid state failback group) || stop 'Cannot read the HA resources.'
@@ -30,13 +24,18 @@ check_affinity() {
   stop "The HA rule or group $1 would refuse or reverse this move. Change it, or add it to the plan."
 }
 
+# Prints the usable nodes that the comma-separated list $1 lacks, in the same form.
+other_nodes() {
+  for node in $(usable_nodes); do
+    case ,$1, in *",$node"[,:]*) ;; *) echo "$node" ;; esac
+  done | paste -s -d , -
+}
+
 check_move() {
-  case $mode:$type in live*:lxc | quick:lxc)
+  case $mode:$type in live*:lxc)
     stop 'A container cannot move without a restart. Set restartsToMove in the plan.'
     ;;
   esac
-  has "$reachable" "$from" || on_source true || stop "Cannot connect to $from with ssh."
-  reachable="$reachable $from"
   read -r _ requested failback group <<END
 $(echo "$managed" | awk -v sid="$vm" '$1 == sid')
 END
@@ -47,8 +46,11 @@ END
 $groups
 END
   while read -r rule kind members nodes strict affinity _; do
-    if [ "$kind" = node-affinity ]; then check_affinity "$rule" "$nodes" "$strict" "$failback"; fi
-    [ "$affinity" = positive ] || continue
+    if [ "$kind" = node-affinity ]; then
+      if [ "$affinity" = negative ]; then nodes=$(other_nodes "$nodes"); fi
+      check_affinity "$rule" "$nodes" "$strict" "$failback"
+    fi
+    [ "$kind:$affinity" = resource-affinity:positive ] || continue
     for member in $(echo "$members" | tr , ' '); do
       has "$pending" "$member>$to" || printf '%s\n' "$resources" | grep -q "^[a-z]* ${member#*:} [^ ]* $to " ||
         stop "The HA rule $rule would also move $member. Add the rule to the plan."
@@ -58,13 +60,12 @@ $(rules_of_guest)
 END
 }
 
-# For a guest that HA manages, these commands only queue a request.
+# pvesh forwards the request to the source node. For a guest that HA manages, it is only queued.
 migrate() {
-  case $type:$mode in
-  lxc:stopped) on_source pct migrate "$vmid" "$to" ;;
-  lxc:*) on_source pct migrate "$vmid" "$to" --restart ;;
-  *:stopped) on_source qm migrate "$vmid" "$to" ;;
-  *:live-with-disks) on_source qm migrate "$vmid" "$to" --online --with-local-disks ;;
-  *) on_source qm migrate "$vmid" "$to" --online ;;
+  case $mode in
+  restart) set -- --restart 1 ;;
+  live) set -- --online 1 ;;
+  live-with-disks) set -- --online 1 --with-local-disks 1 ;;
   esac
+  pvesh create "/nodes/$from/$type/$vmid/migrate" --target "$to" "$@"
 }

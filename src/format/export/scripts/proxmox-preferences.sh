@@ -8,6 +8,7 @@ prepare() {
 
 add_preference() {
   case $ha in - | ignored) stop 'HA does not manage this guest.' ;; esac
+  has "$(usable_nodes)" "$from" || stop "Node $from is offline or in maintenance, so the rule would move the guest."
   other=$(rules_of_guest | awk '$1 !~ /^headroom-restart-/ { print $1; exit }')
   [ -z "$other" ] ||
     stop "The guest is in the HA rule $other, which Proxmox VE cannot combine with a restart preference."
@@ -16,7 +17,14 @@ add_preference() {
   wanted="$wanted headroom-restart-${vm%:*}-$vmid/$vm/$nodes"
 }
 
-check_preferences() { :; }
+# Proxmox VE ignores rules that conflict, so removing one of them activates the other.
+check_preferences() {
+  conflict=$(echo "$rules" | awk -v kept="$kept " \
+    '$1 ~ /^headroom-restart-/ && !index(kept, " " $3 " ") && $7 != 1 && $8 != "-" { print $1; exit }')
+  [ -z "$conflict" ] ||
+    stop "The rule $conflict conflicts with another HA rule. Removing it would activate that rule," \
+      'which can migrate or restart guests. Resolve the conflict that ha-manager rules config shows.'
+}
 
 # Prints Headroom's rules in the form of $wanted, except the kept ones, and marks those that were edited.
 installed() {

@@ -8,9 +8,11 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use headroom::format::export::commands::{Mode, Script, VmMove, commands};
 use headroom::format::export::exported;
-use headroom::model::{Plan, PlatformId};
+use headroom::model::{Plan, PlatformId, WorkloadProfile};
 use headroom::settings::Effort;
+use headroom::units::BitRate;
 use serde::Deserialize;
+use test_support::find_tool;
 use test_support::three::three_hosts;
 
 /// The id, name and host of the VMs in a new lab.
@@ -57,6 +59,14 @@ pub fn one_move_plan(platform: PlatformId, id: &str) -> Plan {
     plan.vms[0].ids = vec![id.to_owned()];
     plan.vms[0].possible_owners = vec!["h2".to_owned()];
     plan.vms[0].highly_available = false;
+    plan
+}
+
+/// [`one_move_plan`] with a network on which a live migration converges only if it is forced.
+pub fn slow_plan(platform: PlatformId, id: &str) -> Plan {
+    let mut plan = one_move_plan(platform, id);
+    plan.network.link_speed = Some(BitRate::from_gigabits(1));
+    plan.vms[0].workload.profile = WorkloadProfile::DatabaseWrite;
     plan
 }
 
@@ -124,11 +134,10 @@ impl Lab {
 
     /// A lab whose real Pacemaker tools work on this CIB. `None`, with a note, if they are missing.
     pub fn with_pacemaker(cib: impl FnOnce(&Lab) -> String) -> Option<Lab> {
-        let Some(tool) = find_tool("crm_simulate") else {
-            let note = "skipped: Pacemaker's command-line tools are not installed\n";
-            std::io::Write::write_all(&mut std::io::stderr(), note.as_bytes()).unwrap();
+        if !test_support::require_tool("crm_simulate") {
             return None;
-        };
+        }
+        let tool = find_tool("crm_simulate")?;
         let mut lab = Lab::new();
         lab.path = format!("{}:{}", lab.path, tool.parent()?.display());
         lab.stand_in("crm_resource");
@@ -183,10 +192,4 @@ impl Drop for Lab {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.dir);
     }
-}
-
-fn find_tool(name: &str) -> Option<PathBuf> {
-    let path = std::env::var("PATH").unwrap_or_default() + ":/usr/sbin";
-    let mut files = std::env::split_paths(&path).map(|dir| dir.join(name));
-    files.find(|file| file.is_file())
 }

@@ -10,6 +10,8 @@ mod powershell;
 #[cfg(unix)]
 mod preferences;
 #[cfg(unix)]
+mod refusals;
+#[cfg(unix)]
 mod shell;
 
 use headroom::format::document;

@@ -4,9 +4,12 @@
 //! actions. The CIB's shape follows "Pacemaker Explained".
 
 use headroom::format::export::commands::Mode;
+use headroom::format::export::moves_between;
+use headroom::migration::band::Bands;
 use headroom::model::PlatformId::KvmPacemaker;
+use headroom::model::WorkloadProfile;
 
-use super::lab::{Lab, VMS, one_move_plan, script, step, text_of};
+use super::lab::{Lab, VMS, one_move_plan, script, slow_plan, step, text_of};
 
 const MIGRATED: &str = "Migrate vm_web ( h1 -> h3 )";
 
@@ -162,4 +165,141 @@ fn virsh_moves_only_a_vm_that_no_resource_manages() {
     );
     run("vm_web").assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
     run("101").assert_done(&[]);
+}
+
+/// Lets `web` run on `h2`.
+const NO_BAN: (&str, &str) = (r#"score="-INFINITY""#, r#"score="0""#);
+
+/// A replacement for `<rsc_defaults>` that sets the timeout of all operations.
+fn default_timeout(value: &str) -> String {
+    format!(
+        r#"<op_defaults><meta_attributes id="od"><nvpair id="t" name="timeout" value="{value}"/></meta_attributes></op_defaults><rsc_defaults>"#
+    )
+}
+
+#[test]
+fn the_timeout_in_the_cib_decides_whether_a_migration_starts() {
+    let mut plan = slow_plan(KvmPacemaker, "vm_web");
+    plan.vms[0].workload.profile = WorkloadProfile::default();
+    plan.vms[0].migration_timeout_seconds = Some(20);
+    let text = text_of(&plan, "moves");
+    let long = default_timeout("10min");
+    let long = ("<rsc_defaults>", long.as_str());
+    let short = (
+        r#"101.xml"/></instance_attributes>"#,
+        r#"101.xml"/></instance_attributes><operations><op id="op" name="migrate_to" interval="0" timeout="9s"/></operations>"#,
+    );
+    for (edits, reason) in [
+        (&[NO_BAN][..], "after 20 s"),
+        (&[NO_BAN, long, short], "after 9 s"),
+    ] {
+        let Some(lab) = cluster(edits) else { return };
+        lab.run(&text, "--dry-run").assert_stopped(reason, 0);
+        lab.run(&text, "").assert_stopped(reason, 0);
+    }
+    let lab = cluster(&[NO_BAN, long]).unwrap();
+    lab.run(&text, "")
+        .assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
+}
+
+#[test]
+fn colocated_vms_need_a_timeout_for_their_combined_time() {
+    let mut today = one_move_plan(KvmPacemaker, "vm_app");
+    today.vms[0].possible_owners.clear();
+    today.vms[0].current_hosts = vec!["h2".to_owned()];
+    today.vms.push(today.vms[0].clone());
+    (today.vms[1].name, today.vms[1].ids) = ("db".to_owned(), vec!["vm_db".to_owned()]);
+    let mut proposed = today.clone();
+    for vm in &mut proposed.vms {
+        vm.current_hosts = vec!["h3".to_owned()];
+    }
+    let text = moves_between(&today, &proposed).unwrap().text;
+    let alone = Bands::of(&today).away(&today.vms[0]).live.unwrap().total;
+    let timeout = default_timeout(&format!("{}s", alone.high.unwrap().as_secs() + 2));
+    let timeout = ("<rsc_defaults>", timeout.as_str());
+    let Some(lab) = cluster(&[timeout]) else {
+        return;
+    };
+    lab.run(&text, "--dry-run").assert_done(&[]);
+    let colocation =
+        r#"<constraints><rsc_colocation id="c" rsc="vm_app" with-rsc="vm_db" score="INFINITY"/>"#;
+    let lab = cluster(&[timeout, ("<constraints>", colocation)]).unwrap();
+    lab.run(&text, "").assert_stopped("migrate_to timeout", 0);
+}
+
+#[test]
+fn a_vm_that_does_not_converge_moves_only_by_a_requested_restart() {
+    let Some(lab) = cluster(&[NO_BAN]) else {
+        return;
+    };
+    let mut plan = slow_plan(KvmPacemaker, "vm_web");
+    for timeout in [None, Some(3_600)] {
+        plan.vms[0].migration_timeout_seconds = timeout;
+        lab.run(&text_of(&plan, "moves"), "--dry-run")
+            .assert_stopped("restartsToMove", 0);
+    }
+    plan.network.slows_guest = Some(true);
+    lab.run(&text_of(&plan, "moves"), "")
+        .assert_stopped("migrate_options", 0);
+    plan.vms[0].restarts_to_move = true;
+    let text = text_of(&plan, "moves");
+    lab.run(&text, "").assert_stopped("allow-migrate=false", 0);
+    lab.run(
+        "crm_resource -r vm_web --meta -p allow-migrate -v false",
+        "",
+    );
+    lab.run(&text, "")
+        .assert_done(&["Move vm_web ( h1 -> h2 )"]);
+}
+
+#[test]
+fn no_move_restarts_a_dependent_vm() {
+    let order = r#"<constraints><rsc_order id="then" first="vm_web" then="vm_db"/>"#;
+    let Some(lab) = cluster(&[("<constraints>", order)]) else {
+        return;
+    };
+    lab.run(&web_to("h3"), "--dry-run").assert_done(&[]);
+    lab.run(
+        "crm_resource -r vm_web --meta -p allow-migrate -v false",
+        "",
+    );
+    let restart = script(KvmPacemaker, &[step("web", "h1", "h3", Mode::Restarted)]);
+    lab.run(&restart, "").assert_stopped("Restart vm_db", 0);
+
+    // The restart of a group's first member also restarts the second, whose step is labeled live.
+    let lab = cluster(&[
+        (
+            r#"<primitive id="vm_app""#,
+            r#"<group id="g"><primitive id="vm_app""#,
+        ),
+        ("</resources>", "</group></resources>"),
+    ])
+    .unwrap();
+    lab.run(
+        "crm_resource -r vm_app --meta -p allow-migrate -v false",
+        "",
+    );
+    let steps = [("app", Mode::Restarted), ("db", Mode::Live)];
+    let steps = steps.map(|(vm, mode)| step(vm, "h2", "h3", mode));
+    lab.run(&script(KvmPacemaker, &steps), "")
+        .assert_stopped("Move vm_db", 0);
+}
+
+#[test]
+fn preferences_are_not_removed_if_a_vm_would_move() {
+    // Only Headroom's constraint keeps the VM from the host that the administrator prefers.
+    let constraints = r#"<rsc_location id="headroom-restart-vm_web" rsc="vm_web" node="h1" score="1"/>
+<rsc_location id="own" rsc="vm_web" node="h3" score="101"/>"#;
+    let Some(lab) = cluster(&[(OWN, constraints)]) else {
+        return;
+    };
+    let text = text_of(
+        &one_move_plan(KvmPacemaker, "vm_web"),
+        "restart-preferences",
+    );
+    let before = lab.read("cib.xml");
+    for options in ["--undo --dry-run", "--undo", ""] {
+        lab.run(&text, options).assert_stopped("Migrate vm_web", 0);
+    }
+    assert_eq!(lab.read("cib.xml"), before);
 }

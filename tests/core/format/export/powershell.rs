@@ -11,6 +11,8 @@ use super::lab::{Lab, Outcome, VMS, one_move_plan, script, step, text_of, three_
 pub enum Expect {
     Done(Vec<String>),
     Stopped(&'static str, usize),
+    /// Succeed without a change, and print this text.
+    Prints(&'static str),
 }
 use Expect::Stopped;
 
@@ -66,6 +68,10 @@ impl Cases {
             match expect {
                 Expect::Done(log) => {
                     outcome.assert_done(&log.iter().map(String::as_str).collect::<Vec<_>>());
+                }
+                Expect::Prints(text) => {
+                    outcome.assert_done(&[]);
+                    assert!(outcome.output.contains(text), "{outcome:#?}");
                 }
                 Stopped(reason, changes) => outcome.assert_stopped(reason, changes),
             }
@@ -153,6 +159,7 @@ fn add_methods(cases: &mut Cases) {
         ),
         (HyperV2008R2, Mode::StartedAnew, "", Stopped("yourself", 0)),
         (HyperV2008, Mode::Live, "", Stopped("yourself", 0)),
+        (Vsphere8, Mode::Quick, "", Stopped("not to finish", 0)),
         (Vsphere8, Mode::StartedAnew, "", Stopped("yourself", 0)),
     ] {
         let state = if way == Mode::Stopped {

@@ -15,7 +15,7 @@ use test_support::pacemaker::{Mix, cib, crm_simulate, random_plan};
 use test_support::wording;
 
 use super::lab::{Lab, text_of};
-use super::powershell::{Cases, Expect::Stopped, done};
+use super::powershell::{Cases, Expect::Prints, Expect::Stopped, done};
 
 const KIND: &str = "restart-preferences";
 
@@ -249,6 +249,12 @@ fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
     lab.run(&text, "--undo")
         .assert_done(&["ha-manager rules remove headroom-restart-vm-102"]);
     assert_eq!(lab.read("rules"), own);
+    let conflicting = rule("headroom-restart-vm-102", "vm:102")
+        .replace('}', r#","errors":{"resources":"in use"}}"#);
+    lab.write("rules", &(conflicting + &rule("own", "vm:102")));
+    lab.run(&text, "--undo").assert_stopped("conflicts", 0);
+    lab.write("hosts", "h1 up\nh2 down\nh3 up\n");
+    lab.run(&text, "").assert_stopped("would move the guest", 0);
     lab.vm("102", "app", "h1 running qemu");
     lab.run(&text, "").assert_stopped("is running on h1", 0);
     lab.write("groups", "[]");
@@ -290,6 +296,8 @@ fn a_new_proxmox_inventory_confirms_the_fix() {
 pub fn add_hyper_v(cases: &mut Cases) {
     let text = text_of(&small_first(PlatformId::HyperV2022, Scheduler::Any), KIND);
     let (dry_run, undo) = (json!({ "DryRun": true }), json!({ "Undo": true }));
+    cases.cluster()["Vms"][1]["Failback"] = json!(1);
+    cases.run_with(&text, "", dry_run.clone(), Prints("app: allows failback"));
     cases.cluster()["Vms"][0]["Owners"] = json!(["h1"]);
     cases.run_with(&text, "", dry_run, done(&[]));
     cases.run(&text, "ignore", Stopped("were not set", 1));

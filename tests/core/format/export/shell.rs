@@ -7,10 +7,16 @@ use super::lab::{Lab, one_move_plan, script, step, text_of, three_moves};
 
 /// Each platform with its live migration of the VM 101 from `h1` to `h2`.
 const LIVE: [(PlatformId, &str); 5] = [
-    (Proxmox, "ssh root@h1 qm migrate 101 h2 --online"),
+    (
+        Proxmox,
+        "pvesh create /nodes/h1/qemu/101/migrate --target h2 --online 1",
+    ),
     (XcpNg, "xe vm-migrate uuid=101 host-uuid=u-h2 live=true"),
     (NutanixAhv, "acli vm.migrate 101 host=u-h2 live=true"),
-    (Ganeti, "gnt-instance migrate --force --target-node=h2 web"),
+    (
+        Ganeti,
+        "gnt-instance migrate --migration-mode=live --force --target-node=h2 web",
+    ),
     (
         KvmPacemaker,
         "virsh migrate --live --persistent --undefinesource --domain web --desturi qemu+ssh://h2/system",
@@ -173,12 +179,17 @@ fn each_method_has_its_command() {
         lab.run(&web(platform, way), "FAULT=").assert_done(log);
     };
     let (on, off) = ("running qemu", "stopped qemu");
-    check(Proxmox, Stopped, off, &["ssh root@h1 qm migrate 101 h2"]);
+    check(
+        Proxmox,
+        Stopped,
+        off,
+        &["pvesh create /nodes/h1/qemu/101/migrate --target h2"],
+    );
     check(
         Proxmox,
         Stopped,
         "stopped lxc",
-        &["ssh root@h1 pct migrate 101 h2"],
+        &["pvesh create /nodes/h1/lxc/101/migrate --target h2"],
     );
     check(
         XcpNg,
@@ -229,14 +240,14 @@ fn each_method_has_its_command() {
     lab.run(&web(Proxmox, Mode::Live), "")
         .assert_stopped("without a restart", 0);
     let container = lab.run(&web(Proxmox, Restarted), "FAULT=lag");
-    container.assert_done(&["ssh root@h1 pct migrate 101 h2 --restart"]);
+    container.assert_done(&["pvesh create /nodes/h1/lxc/101/migrate --target h2 --restart 1"]);
     assert!(!lab.dir.join("flight").exists());
 
     let mut plan = one_move_plan(Proxmox, "vm:101");
     plan.storage.kind = Some(headroom::model::StorageKind::Replicated);
     plan.vms[0].copies_on = vec!["h1".to_owned(), "h2".to_owned()];
     let replicated = Lab::new().run(&text_of(&plan, "moves"), "");
-    replicated.assert_done(&[&format!("{} --with-local-disks", LIVE[0].1)]);
+    replicated.assert_done(&[&format!("{} --with-local-disks 1", LIVE[0].1)]);
 }
 
 #[test]
@@ -249,6 +260,14 @@ fn proxmox_rules_that_would_change_a_move_stop_the_script() {
     let nodes = r#""type":"node-affinity","resources":"vm:101","nodes":"#;
     dry_run(&format!(r#"{nodes}"h1:2,h2:1""#)).assert_stopped("reverse", 0);
     dry_run(&format!(r#"{nodes}"h1,h2""#)).assert_done(&[]);
+    let rule = |affinity: &str, nodes: &str| {
+        format!(
+            r#""type":"node-affinity","resources":"vm:101,vm:109","affinity":"{affinity}","nodes":"{nodes}""#
+        )
+    };
+    dry_run(&rule("positive", "h1,h2")).assert_done(&[]);
+    dry_run(&rule("negative", "h3")).assert_done(&[]);
+    dry_run(&rule("negative", "h2")).assert_stopped("reverse", 0);
     let pair = r#""type":"resource-affinity","affinity":"positive","resources":"vm:101,vm:103""#;
     lab.vm("103", "db", "h1 running qemu");
     dry_run(pair).assert_stopped("also move vm:103", 0);

@@ -64,12 +64,7 @@ pub fn calculate(texts: &Texts) -> Result<Calculation, Errors> {
         cards: own.cards(),
         chart: chart(&all, own),
         takeaway: takeaway::takeaway(&all, own),
-        remedies: own
-            .scenario
-            .helps
-            .iter()
-            .filter_map(takeaway::remedy)
-            .collect(),
+        remedies: takeaway::remedies(own),
         assumptions: own.assumptions(),
         plan: own.plan.clone(),
     })

@@ -11,7 +11,7 @@ use headroom::chart::drawing::Row;
 use headroom::cluster::HostIndex;
 use headroom::migration::schedule::{Lane, PatchNight, Way};
 use headroom::report::blocks::Block;
-use headroom::report::migration::{rounded_time, with_range};
+use headroom::report::migration::{effects, rounded_time, with_range};
 use headroom::report::operations::describe_night;
 use serde::{Deserialize, Serialize};
 
@@ -152,6 +152,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
                 ". During the update,",
             ),
         is_uneventful: !shuts_down
+            && effects::of_update(&analysis).is_none()
             && maintenance.service_outages.is_empty()
             && night.waves.iter().all(|wave| wave.is_proved()),
         timeline: Shared::new(timeline?),

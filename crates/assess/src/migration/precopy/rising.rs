@@ -9,7 +9,7 @@ use std::time::Duration;
 use super::{Limit, Migration, Outcome, Pass, Times, Watch};
 use super::{goodput, in_bytes, windows, with_one_limit};
 use crate::model::platform::{Each, MigrationLoop, Rising, Steps};
-use crate::units::seconds;
+use crate::units::{Memory, seconds};
 
 /// Doublings that are tried: from 30 ms to a week.
 const MAX_DOUBLINGS: u32 = 25;
@@ -134,7 +134,12 @@ impl Turns {
 
 /// A time for each GiB of memory, and the least number of GiB that is counted.
 pub(crate) fn for_memory(each_gib: Duration, least: u64, migration: &Migration) -> Duration {
-    let gib = migration.assigned.kib().div_ceil(1 << 20);
+    for_size(each_gib, least, migration.assigned)
+}
+
+/// A time per GiB of memory, counting at least `least` GiB.
+pub(crate) fn for_size(each_gib: Duration, least: u64, memory: Memory) -> Duration {
+    let gib = memory.kib().div_ceil(1 << 20);
     let times = u32::try_from(gib.max(least)).unwrap_or(u32::MAX);
     each_gib.saturating_mul(times)
 }

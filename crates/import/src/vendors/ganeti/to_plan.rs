@@ -186,7 +186,7 @@ fn warn_about_instances(text: &Text<'_>, nodes: &Nodes, problems: &mut Problems)
     warn(
         code::GANETI_LOCAL_DISKS,
         "have their disks on only one node",
-        "They restart elsewhere without their data. Use DRBD or shared storage to keep it.",
+        "They restart elsewhere without their data. To keep it, shut them down and convert them to DRBD or shared storage.",
         &|vm| vm.storage == Storage::Local,
     );
     warn(

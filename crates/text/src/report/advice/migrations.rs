@@ -10,6 +10,7 @@ use crate::migration::precopy::{self, Limit, Migration, Outcome};
 use crate::migration::stop_rules::{KNOWN_RULES, KnownRule, Under};
 use crate::migration::{Environment, VmInputs, band, explain, migration_times};
 use crate::model::{MigrationMethod, Plan, VmGroup};
+use crate::report::migration::effects;
 use crate::report::words::named;
 use crate::units::{count, duration, shown};
 use crate::validate::check;
@@ -47,6 +48,7 @@ pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
         rows,
     );
     let mut blocks = vec![Block::Table(table)];
+    blocks.extend(effects::of_moves(plan, &times).map(Block::Note));
     if order.len() > MAX {
         let more = count((order.len() - MAX) as u64);
         blocks.push(Block::Note(format!("{more} faster groups are not shown.")));
@@ -114,6 +116,7 @@ fn details(plan: &Plan, environment: &Environment, at: usize, vm: &VmInputs) -> 
     let mut blocks = Vec::new();
     let ways: Vec<String> = help::changes(environment, vm).iter().map(way).collect();
     if !ways.is_empty() {
+        blocks.extend(effects::of_settings(plan).map(|note| Block::Note(note.to_owned())));
         let ways = alternatives(&ways);
         blocks.push(Block::Note(format!("It converges with {ways}.")));
     }

@@ -15,6 +15,7 @@ use crate::base::words::{capitalised, counted, list};
 use crate::cluster::HostIndex;
 use crate::model::{Plan, PlatformId, QuorumRule, StorageKind};
 use crate::placement::Answer;
+use crate::report::migration::effects;
 use crate::rules::power_off::most_off_on;
 use crate::settings::PolicyInForce;
 use crate::settings::choices::Choice;
@@ -86,11 +87,13 @@ pub fn off(plan: &Plan, off: &Off, obstacle: Option<&Obstacle>) -> TextSection {
         why(off, obstacle),
         format!(
             "Savings are the idle power and cooling of these hosts for {NIGHT} hours each night. Their \
-             VMs migrate to other hosts first, and return afterward."
+             VMs migrate to other hosts first, and return afterward. A VM that cannot migrate live is \
+             interrupted both times."
         ),
     ];
     let notes = notes
         .into_iter()
+        .chain(effects::of_moves(changed, &then.migration))
         .chain(machine_manager(plan, off))
         .filter(|note| !note.is_empty());
     TextSection {

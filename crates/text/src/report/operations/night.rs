@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::super::migration::{time_cell, with_range};
+use super::super::migration::{effects, time_cell, with_range};
 use super::super::reason::limit;
 use super::drains::{emptying, longest};
 use super::meanwhile::{Meanwhile, meanwhile};
@@ -87,7 +87,10 @@ pub fn describe_night(analysis: &Analysis) -> Option<TextSection> {
         blocks.push(Block::details("All moves", moves(cluster, &night.schedule)));
     }
     blocks.push(method_note(method(night, *main_uncertainty)));
-    let headline = headline(cluster, night, of_night);
+    let mut headline = headline(cluster, night, of_night);
+    if let Some(timeouts) = effects::of_update(analysis) {
+        headline = format!("{headline} {timeouts}");
+    }
     Some(TextSection {
         headline: format!("{headline}{}", stopped_services(plan, service_outages)),
         blocks,

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use headroom::migration::Outcome;
 use headroom::migration::help::Change;
-use headroom::report::migration::rounded_time;
+use headroom::report::migration::{effects, rounded_time};
 use headroom::settings::NetworkInForce;
 use headroom::units::significant;
 
@@ -75,8 +75,19 @@ pub(super) fn bottleneck(at: &AtSpeed) -> &'static str {
     }
 }
 
+/// The changes that make a migration converge, after their effect on the running VM.
+pub(super) fn remedies(at: &AtSpeed) -> Vec<String> {
+    let changes: Vec<String> = at.scenario.helps.iter().filter_map(remedy).collect();
+    let effect = effects::of_settings(&at.plan).filter(|_| !changes.is_empty());
+    effect
+        .map(str::to_owned)
+        .into_iter()
+        .chain(changes)
+        .collect()
+}
+
 /// Describes a change that makes a migration converge. The takeaway covers faster links.
-pub(super) fn remedy(change: &Change) -> Option<String> {
+fn remedy(change: &Change) -> Option<String> {
     Some(match *change {
         Change::FasterLinks(_) => return None,
         Change::LongerDowntime(limit) => {

@@ -9,6 +9,7 @@ use crate::migration::estimate::{Estimate, RequiredLink, Scenario};
 use crate::migration::help::Change;
 use crate::migration::precopy::Limit;
 use crate::report::blocks::{Block, Table};
+use crate::report::migration::effects;
 use crate::report::migration::rounded::time;
 use crate::units::{duration, significant};
 
@@ -87,6 +88,8 @@ pub(super) fn convergence(estimate: &Estimate, scenario: &Scenario) -> Vec<Block
     let guest = guest(estimate, scenario);
     let mut blocks = vec![Block::Note(format!("Live migration of {guest} {result}."))];
     if !scenario.helps.is_empty() {
+        let effect = effects::of_settings(&estimate.request.plan());
+        blocks.extend(effect.map(|note| Block::Note(note.to_owned())));
         let caption = format!("Changes that each make {guest} converge");
         let rows = scenario.helps.iter().map(change);
         blocks.push(Block::Table(Table::new(caption, ["Change", "Value"], rows)));

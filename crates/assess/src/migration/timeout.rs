@@ -1,0 +1,174 @@
+//! Compares live migration times with the timeout of the cluster manager.
+//!
+//! Pacemaker treats a timeout as a failure of the VM, which it stops and starts again. Other
+//! managers cancel the migration. `docs/export.md` lists the timeouts and their sources.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use super::band::{Bands, Range};
+use super::schedule::{Step, Way, WhyQuick};
+use super::stop_rules::{KUBEVIRT_TIMEOUT, NOVA_TIMEOUT};
+use super::{VmTimes, precopy::rising};
+use crate::base::code;
+use crate::base::problem::{Place, Problem};
+use crate::base::words::list;
+use crate::cluster::Cluster;
+use crate::model::{ClusterManager, Plan, PlatformId, Power, VmGroup};
+use crate::units::{duration, shown};
+
+/// The default of CloudStack's global setting `migratewait`.
+const CLOUDSTACK_TIMEOUT: Duration = Duration::from_secs(3_600);
+/// The most VM groups that get a warning of their own. One more warning covers the rest.
+const MAX_WARNINGS: usize = 20;
+const FIELD: &str = "vms[].migrationTimeoutSeconds";
+
+/// A VM group whose live migration may exceed its timeout, even with the network to itself.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Overrun {
+    /// The position of the group in the plan.
+    pub group: usize,
+    /// The effective timeout.
+    pub timeout: Duration,
+    /// The migration time, or `None` if the migration does not converge.
+    pub total: Option<Range>,
+}
+
+/// Whether the cluster manager stops and restarts a VM whose migration times out.
+pub fn restarts_vm(plan: &Plan) -> bool {
+    plan.platform == PlatformId::KvmPacemaker && plan.foreign_manager().is_none()
+}
+
+/// The timeout that the plan specifies for a VM, or else the default of its cluster manager.
+fn timeout(plan: &Plan, group: &VmGroup) -> Option<Duration> {
+    if let Some(seconds) = group.migration_timeout_seconds {
+        return Some(Duration::from_secs(seconds.into()));
+    }
+    let (per_gib, min_gib) = match plan.foreign_manager()? {
+        ClusterManager::KubeVirt => KUBEVIRT_TIMEOUT,
+        ClusterManager::OpenStack => NOVA_TIMEOUT,
+        ClusterManager::CloudStack => return Some(CLOUDSTACK_TIMEOUT),
+        _ => return None,
+    };
+    Some(rising::for_size(per_gib, min_gib, group.memory.assigned()))
+}
+
+/// The running VMs that may exceed their timeout, in plan order, given the times of each group.
+///
+/// Where a timeout restarts the VM, the upper end of the range counts. Elsewhere the likely time does.
+pub fn overruns(plan: &Plan, times: &[VmTimes]) -> Vec<Overrun> {
+    let mut bands = None;
+    let groups = plan.vms.iter().zip(times).enumerate();
+    groups
+        .filter(|(_, (group, _))| group.count > 0 && group.power == Power::Running)
+        .filter_map(|(position, (group, times))| {
+            let timeout = timeout(plan, group)?;
+            let total = match times.live?.times() {
+                Some(_) if restarts_vm(plan) => {
+                    let bands = bands.get_or_insert_with(|| Bands::of(plan));
+                    bands.away(group).live.map(|band| band.total)
+                }
+                likely => likely.map(|times| Range::exact(times.total)),
+            };
+            let longest = total.and_then(|total| total.high);
+            longest
+                .is_none_or(|time| time > timeout)
+                .then_some(Overrun {
+                    group: position,
+                    timeout,
+                    total,
+                })
+        })
+        .collect()
+}
+
+/// A test of whether a step of a drain may time out, alone or because it shares the network.
+pub fn step_check<'a>(
+    plan: &'a Plan,
+    cluster: &'a Cluster,
+    times: &[VmTimes],
+) -> impl Fn(&Step) -> bool + use<'a> {
+    let alone: BTreeSet<usize> = overruns(plan, times).iter().map(|one| one.group).collect();
+    move |step| {
+        let group = cluster.vms[step.vm].group;
+        let timeout = plan.vms.get(group).and_then(|group| timeout(plan, group));
+        match step.way {
+            Way::Live => {
+                let time = step.end.saturating_sub(step.start);
+                alone.contains(&group) || timeout.is_some_and(|timeout| time > timeout)
+            }
+            // These managers try a live migration anyway.
+            Way::Quick(WhyQuick::NeverEnds) => timeout.is_some() || restarts_vm(plan),
+            _ => false,
+        }
+    }
+}
+
+/// What happens at the timeout, as a sentence.
+pub fn consequence(plan: &Plan) -> &'static str {
+    if restarts_vm(plan) {
+        "At the timeout, Pacemaker stops and restarts the VM."
+    } else {
+        "At the timeout, the migration fails."
+    }
+}
+
+impl Overrun {
+    /// Compares the time with the timeout, in a phrase whose subject is the migration.
+    pub fn comparison(&self) -> String {
+        let time = match self.total.map(|total| (total.likely, total.high)) {
+            None => "does not converge".to_owned(),
+            Some((likely, _)) if likely > self.timeout => {
+                format!("takes about {}", duration(likely))
+            }
+            Some((_, Some(high))) => format!("may take {}", duration(high)),
+            Some((_, None)) => "may not converge".to_owned(),
+        };
+        format!("{time}, and its timeout is {}", duration(self.timeout))
+    }
+
+    fn action(&self, plan: &Plan) -> String {
+        let name = if restarts_vm(plan) {
+            "migrate_to"
+        } else {
+            "migration"
+        };
+        match self.total.and_then(|total| total.high) {
+            Some(high) => format!(
+                "Raise the {name} timeout to more than {} s, or use a faster migration network.",
+                high.as_secs().saturating_add(1)
+            ),
+            None => {
+                "Use a faster migration network, enter the measured dirty rate, or shut the VM \
+                     down to move it."
+                    .to_owned()
+            }
+        }
+    }
+}
+
+/// A warning for each VM that may exceed its timeout.
+pub(crate) fn warnings(plan: &Plan, times: &[VmTimes]) -> Vec<Problem> {
+    let all = overruns(plan, times);
+    let (first, rest) = all.split_at(all.len().min(MAX_WARNINGS));
+    let name = |one: &Overrun| format!("“{}”", shown(&plan.vms[one.group].name));
+    let problem = |one: &Overrun, finding: String, action: &str| {
+        let cause = format!("Live migration of {finding}. {}", consequence(plan));
+        let place = Place::Vm(one.group, FIELD);
+        Problem::warning(code::MIGRATION_MAY_TIME_OUT, place, cause, action)
+    };
+    let each = first.iter().map(|one| {
+        let finding = format!("{} {}", name(one), one.comparison());
+        problem(one, finding, &one.action(plan))
+    });
+    let others = rest.first().map(|one| {
+        let finding = format!("{} may also time out", list(rest.iter().map(name), 4));
+        problem(
+            one,
+            finding,
+            "Raise the timeouts, or use a faster migration network.",
+        )
+    });
+    each.chain(others).collect()
+}

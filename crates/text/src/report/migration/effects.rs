@@ -1,0 +1,45 @@
+//! Warns of the restarts that a migration, or a change to its settings, can cause.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::Analysis;
+use crate::base::words::list;
+use crate::migration::{VmTimes, timeout};
+use crate::model::Plan;
+use crate::report::words::{named, vm_name};
+
+/// What a change to a VM's migration settings does to the running VM, if anything.
+pub fn of_settings(plan: &Plan) -> Option<&'static str> {
+    timeout::restarts_vm(plan).then_some(
+        "Pacemaker restarts a VM when you change its migration_downtime or migrate_options parameter.",
+    )
+}
+
+/// Names the VMs whose migration may time out in the rolling update, if there are any.
+pub fn of_update(analysis: &Analysis) -> Option<String> {
+    let (plan, answers) = (analysis.plan(), analysis.answers()?);
+    let may_time_out = timeout::step_check(plan, &answers.cluster, &answers.migration);
+    let steps = analysis.patch_night()?.schedule.steps.iter();
+    let vms: BTreeSet<_> = steps
+        .filter(|step| may_time_out(step))
+        .map(|step| step.vm)
+        .collect();
+    (!vms.is_empty()).then(|| {
+        format!(
+            "Live migration may time out for {}. {} Before you drain a host, raise the timeout, \
+             migrate one VM at a time, or shut down VMs that do not converge.",
+            list(vms.iter().map(|vm| vm_name(&answers.cluster, *vm)), 4),
+            timeout::consequence(plan)
+        )
+    })
+}
+
+/// Warns that moving VMs can restart those that may exceed their timeout.
+pub(crate) fn of_moves(plan: &Plan, times: &[VmTimes]) -> Option<String> {
+    let overruns = timeout::overruns(plan, times);
+    let names = overruns.iter().map(|one| named(&plan.vms[one.group].name));
+    (!overruns.is_empty()).then(|| {
+        let (names, consequence) = (list(names, 4), timeout::consequence(plan));
+        format!("Live migration may time out for {names}. {consequence}")
+    })
+}
