@@ -20,20 +20,29 @@ section() {
 $output"
 }
 
-# Prints the parts of corosync.conf that define quorum.
+# Prints the parts of corosync.conf that define quorum and failure detection.
 quorum() {
-    awk '/[{}]/ || $1 ~ /^(cluster_name|name|nodeid|quorum_votes|votes|expected_votes|two_node|auto_tie_breaker|model|algorithm):/' "$1"
+    awk '/[{}]/ || $1 ~ /^(cluster_name|name|nodeid|quorum_votes|votes|expected_votes|two_node|auto_tie_breaker|model|algorithm|token|token_coefficient|consensus):/' "$1"
 }
 
-# Prints the CIB without alerts and resource parameters, which can contain passwords.
+# Prints the CIB without anything that can contain passwords: alerts, free text, parameter
+# digests, and all resource parameters except the targets and delays of fence devices.
 cib() {
     xml=$(cibadmin --query) || return
     printf '%s\n' "$xml" | awk '
+        { gsub(/ (description|options|run-command|exit-reason|op-[a-z-]*digest)="[^"]*"/, "") }
+        /<!--/ { comment = 1 }
+        comment { comment = !/-->/; next }
+        /<alerts>/, /<\/alerts>/ { next }
         /<resources>/ { resources = 1 }
         /<\/resources>/ { resources = 0 }
-        /<alerts>/ || (resources && /<instance_attributes/ && !/\/>$/) { hidden++ }
-        !hidden { print }
-        /<\/alerts>/ || (resources && /<\/instance_attributes>/) { hidden-- }'
+        /<nvpair/ && tolower($0) ~ / name="([^"]*[_-])?(passwd|password|secret|token|key)"/ { next }
+        !parameters || /^ *<\/?(instance_attributes|rule)[ >]/ ||
+            /^ *<nvpair[^<]* name="(pcmk_host_(list|map|check)|pcmk_delay_(base|max)|delay|hostlist)"[^<]*$/ {
+            if (!(resources && /<instance_attributes.*<nvpair/)) print
+        }
+        resources && /<instance_attributes/ && !/\/>$/ { parameters = 1 }
+        /<\/instance_attributes>/ { parameters = 0 }'
 }
 
 # The tool fails if the daemon is not running. The device then has no vote.

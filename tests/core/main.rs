@@ -5,6 +5,8 @@
 mod format;
 mod layers;
 mod one_truth;
+#[cfg(unix)]
+mod pacemaker;
 mod problems;
 mod scenarios;
 mod sentences;

@@ -342,12 +342,18 @@ impl AfterLoss {
     }
 }
 
-/// The restarts of a prediction in start order, then the VMs that it displaces.
+/// The restarts of a prediction in start order, then the VMs that it displaces or reboots.
 pub(super) fn predicted(cluster: &Cluster, prediction: Option<&Prediction>) -> Vec<Home> {
     let each = prediction.into_iter();
-    let each = each.flat_map(|one| one.restarts.iter().chain(&one.displaced));
+    let each = each.flat_map(|one| {
+        one.restarts
+            .iter()
+            .chain(&one.displaced)
+            .copied()
+            .chain(one.rebooted_in_place())
+    });
     each.map(|(vm, host)| Home {
-        vm: cluster.vm_name(*vm),
+        vm: cluster.vm_name(vm),
         host: host.map(|host| cluster.host_name(host)),
     })
     .collect()

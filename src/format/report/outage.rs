@@ -198,8 +198,7 @@ impl Outages {
         let guests = GuestFailover::of(plan).total();
         let of_hosts = || timelines.iter().filter(|loss| loss.is_of_host());
         let of_domains = timelines.iter().filter(|loss| !loss.is_of_host());
-        let most = of_hosts().map(damage).max();
-        let worst = outage::worst(of_hosts().filter(|loss| Some(damage(loss)) == most));
+        let worst = outage::worst(of_hosts());
         Outages {
             detection: DetectionTimes {
                 silence_seconds: Number::seconds(detection.silence.value),
@@ -232,12 +231,6 @@ impl Outages {
                 .collect(),
         }
     }
-}
-
-/// Whether nothing restarts, and how many VMs lack capacity or are stranded by the scheduler.
-fn damage(loss: &Timeline) -> (bool, usize) {
-    let stranded = loss.predicted.as_ref().map_or(0, |one| one.stranded.len());
-    (loss.restarts.is_err(), loss.left_over.len().max(stranded))
 }
 
 impl Restarts {

@@ -26,8 +26,6 @@ impl Drill<'_> {
         let action = action.ok_or_else(|| {
             Failure::new("Headroom does not recommend the fix that this scenario applies.")
         })?;
-        let commands: Vec<&str> = items(&action["commands"]).iter().map(text).collect();
-        let mut has_run_commands = false;
         for (number, step) in steps(action).enumerate() {
             self.log(&format!("Applying: {step}"));
             if let Some(kind) = export_kind(step) {
@@ -37,23 +35,14 @@ impl Drill<'_> {
                 self.save(&format!("{kind}.sh"), &script)?;
                 self.lab.shell("The dry run", &script, &["--dry-run"])?;
                 self.lab.shell("The exported script", &script, &[])?;
-            } else if commands.is_empty() {
-                self.run_command(&strategy_command(step)?)?;
-            } else if !std::mem::replace(&mut has_run_commands, true) {
-                commands
-                    .iter()
-                    .try_for_each(|command| self.run_command(command))?;
+            } else {
+                let command = strategy_command(step)?;
+                self.log(&format!("$ {command}"));
+                self.lab.shell("The recommended command", &command, &[])?;
             }
             self.lab.call(&["settle"])?;
         }
         Ok(text(&action["status"]).to_owned())
-    }
-
-    /// Runs a command and lets the cluster react, so that harm between two commands shows too.
-    fn run_command(&self, command: &str) -> Outcome {
-        self.log(&format!("$ {command}"));
-        self.lab.shell("The recommended command", command, &[])?;
-        self.lab.call(&["settle"]).map(drop)
     }
 
     fn expect_refused_moves(&self, inventory: &Path) -> Outcome {
@@ -85,7 +74,7 @@ fn export_kind(step: &str) -> Option<&'static str> {
     }
 }
 
-/// The command for a step that names a placement strategy, in a report without commands.
+/// The command for a step that names a placement strategy.
 fn strategy_command(step: &str) -> Outcome<String> {
     ["balanced", "utilization", "minimal"]
         .into_iter()

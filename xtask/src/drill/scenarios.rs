@@ -131,16 +131,15 @@ pub const ALL: &[Scenario] = &[
     DEFAULT,
     Scenario {
         name: "strategy-advice",
-        about: "The recommended strategy is set, although NodeUtilization reports hv_memory=0",
-        setup: &["pcs resource clone fence --force", NODE_UTILIZATION],
+        about: "The recommended strategy is set, with every utilization attribute on the nodes",
+        setup: &["pcs resource clone fence --force", CAPACITY],
         fix: Some(Fix::FirstWith("placement-strategy")),
         ..DEFAULT
     },
     Scenario {
         name: "memory-only",
-        about: "The recommended strategy is set, although nodes have only hv_memory",
+        about: "The first recommended fix is applied, and nodes have only hv_memory",
         setup: &[MEMORY_ONLY],
-        fix: Some(Fix::FirstWith("placement-strategy")),
         ..DEFAULT
     },
     Scenario {

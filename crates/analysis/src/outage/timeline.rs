@@ -140,7 +140,16 @@ pub(super) fn losses(
 pub fn worst<'a>(timelines: impl IntoIterator<Item = &'a Timeline>) -> Option<&'a Timeline> {
     let badness = |timeline: &Timeline| {
         let (never, hosts) = (timeline.restarts.is_err(), timeline.failed.hosts.len());
-        (never, timeline.left_over.len(), timeline.last(), hosts)
+        let stranded = timeline
+            .predicted
+            .as_ref()
+            .map_or(0, |one| one.stranded.len());
+        (
+            never,
+            timeline.left_over.len().max(stranded),
+            timeline.last(),
+            hosts,
+        )
     };
     let mut worst: Option<&Timeline> = None;
     for timeline in timelines {
@@ -186,11 +195,18 @@ fn timeline(
 ) -> Timeline {
     let cluster = &answers.cluster;
     let outcome = answers.lose_in(&answers.placement, &failed, effort);
-    let detection = Detection::of(plan);
+    let detection = detection(plan, cluster, &failed);
+    let predicted = answers.predict(&answers.placement, &outcome);
+    let waits = predicted.as_ref().map_or(&[][..], |one| &one.waits);
     let is_on = |vm: VmIndex| plan.vms.get(cluster.vms[vm].group);
     let runs = |vm: &VmIndex| is_on(*vm).is_some_and(|group| group.power == Power::Running);
     let with = |fate: VmOutcome| outcome.vms(fate).filter(runs).collect();
     let mut restarting: Vec<(VmIndex, HostIndex)> = outcome.restarted().collect();
+    for rebooted in predicted.iter().flat_map(|one| &one.rebooted) {
+        if restarting.iter().all(|(vm, _)| *vm != rebooted.0) {
+            restarting.push(*rebooted);
+        }
+    }
     restarting.retain(|(vm, _)| runs(vm));
     sort_by_key(&mut restarting, |(vm, _)| (cluster.vms[*vm].priority, *vm));
     Timeline {
@@ -202,14 +218,50 @@ fn timeline(
         },
         not_restarted: with(VmOutcome::NotRestarted),
         restarts: match outcome.standing.cause().filter(|_| outcome.stops()) {
-            None => restart(plan, answers, restarts, &restarting, &detection),
+            None => restart(plan, answers, restarts, &restarting, &detection, waits),
             Some(Cause::Votes) => Err(NeverStarts::NoMajority),
             Some(Cause::Data) => Err(NeverStarts::NoData),
         },
-        predicted: answers.predict(&answers.placement, &outcome),
+        predicted,
         verdict: outcome.overall(),
         standing: outcome.standing,
         failed,
+    }
+}
+
+/// The timers for one failure. Those of the plan include the longest fencing delay of any host.
+fn detection(plan: &Plan, cluster: &Cluster, failed: &FailureUnit) -> Detection {
+    let mut detection = Detection::of(plan);
+    if let Some(configuration) = plan.pacemaker_configuration() {
+        let has_failed = |name: &str| {
+            failed
+                .hosts
+                .iter()
+                .any(|host| cluster.host_name(*host) == name)
+        };
+        let shorter = configuration
+            .fencing_delay(|_| true)
+            .saturating_sub(configuration.fencing_delay(has_failed));
+        detection.fencing.value = detection.fencing.value.saturating_sub(shorter);
+    }
+    detection
+}
+
+/// Delays each VM until those that it waits for are powered on.
+fn delay_ordered(restarted: &mut [Restarted], waits: &[(VmIndex, VmIndex)], start_up: Duration) {
+    let position = |vm: VmIndex| restarted.iter().position(|one| one.vm == vm);
+    let pairs: Vec<(usize, usize)> = waits
+        .iter()
+        .filter_map(|(then, first)| position(*then).zip(position(*first)))
+        .collect();
+    // No chain is longer than the number of VMs.
+    for (then, first) in std::iter::repeat_n(&pairs, restarted.len()).flatten() {
+        let ready = restarted[*first].begins.saturating_add(start_up);
+        let then = &mut restarted[*then];
+        let delay = ready.saturating_sub(then.begins);
+        for time in [&mut then.begins, &mut then.answers, &mut then.latest] {
+            *time = time.saturating_add(delay);
+        }
     }
 }
 
@@ -219,12 +271,14 @@ fn restart(
     restarts: &Restarts,
     restarting: &[(VmIndex, HostIndex)],
     detection: &Detection,
+    waits: &[(VmIndex, VmIndex)],
 ) -> Result<Vec<Restarted>, NeverStarts> {
     let cluster = &answers.cluster;
     let [good, likely, bad] = &restarts.cases;
     let played = |(case, shared): &(Case, Shared)| played(plan, cluster, restarting, case, shared);
     let (best, worst) = (played(good)?, played(bad)?);
     let ordered = detection.total();
+    let sooner = Detection::of(plan).total().saturating_sub(ordered);
     let mut restarted: Vec<Restarted> = restarting
         .iter()
         .zip(played(likely)?)
@@ -240,11 +294,16 @@ fn restart(
                 begins: ordered.saturating_add(started.begins),
                 answers,
                 // Boots share the storage: one that is sooner may meet others.
-                earliest: alone.low.saturating_add(least).min(answers),
+                earliest: alone
+                    .low
+                    .saturating_sub(sooner)
+                    .saturating_add(least)
+                    .min(answers),
                 latest: latest.saturating_add(most).max(answers),
             }
         })
         .collect();
+    delay_ordered(&mut restarted, waits, likely.1.start_up);
     sort_by_key(&mut restarted, |one| (one.answers, one.vm));
     Ok(restarted)
 }

@@ -82,6 +82,14 @@ impl Simulator {
         predicted.unwrap_or_else(|| guarantee::example(&engine.layout, failed))
     }
 
+    /// What the platform does to this placement with all hosts up. `None`: the plan does not show it.
+    pub fn immediate_effect(&self, cluster: &Cluster, placement: &Placement) -> Option<Prediction> {
+        self.pacemaker.as_ref()?;
+        let engine = Engine::new(Layout::new(self, cluster, placement, placement));
+        let effect = engine.predict(&[], &mut Budget::default())?;
+        (effect.is_exact || effect.holds_for_all_ties || !effect.succeeds()).then_some(effect)
+    }
+
     /// Checks every failure that the plan must tolerate.
     pub fn check(&self, cluster: &Cluster, placement: &Placement) -> RestartCheck {
         self.check_within(cluster, placement, cluster.failures, MAX_STEPS_FOR_WORST)

@@ -31,6 +31,8 @@ const SAMPLED_DIRECTIONS: [u64; 8] = [
 
 enum Model {
     Pacemaker(Settings),
+    /// The same once Pacemaker has made the moves that are due without any failure.
+    SettledPacemaker(Settings),
     Proxmox(Manager),
     Xapi,
     FewestGroups(Order),
@@ -52,6 +54,7 @@ pub(super) enum Judgment {
 pub(super) struct Engine<'a> {
     pub(super) layout: Layout<'a>,
     cib: Option<Cib<'a>>,
+    settled: Option<Cib<'a>>,
     models: Vec<Model>,
 }
 
@@ -92,7 +95,7 @@ impl<'a> Engine<'a> {
             }
             models
         };
-        let models = match layout.simulator.effective.scheduler {
+        let mut models = match layout.simulator.effective.scheduler {
             Scheduler::PacemakerDefault => pacemaker(&[Strategy::Default]),
             Scheduler::PacemakerBalanced => pacemaker(&[Strategy::Balanced]),
             Scheduler::PacemakerUtilization => pacemaker(&[Strategy::Utilization]),
@@ -113,9 +116,15 @@ impl<'a> Engine<'a> {
             }
             _ => vec![Model::Any],
         };
+        let mut settled = None;
+        if let (Some(cib), Some(&Model::Pacemaker(settings))) = (&cib, models.first()) {
+            settled = pacemaker::settle(&layout, cib, settings);
+            models.extend(settled.iter().map(|_| Model::SettledPacemaker(settings)));
+        }
         Engine {
             layout,
             cib,
+            settled,
             models,
         }
     }
@@ -151,6 +160,15 @@ impl<'a> Engine<'a> {
             Model::Pacemaker(settings) => {
                 return pacemaker::simulate(layout, self.cib.as_ref()?, failed, *settings, budget);
             }
+            Model::SettledPacemaker(settings) => {
+                return pacemaker::simulate(
+                    layout,
+                    self.settled.as_ref()?,
+                    failed,
+                    *settings,
+                    budget,
+                );
+            }
             Model::Proxmox(manager) => manager.simulate(layout, failed),
             Model::Xapi => xapi::simulate(layout, failed),
             Model::FewestGroups(order) => fewest_groups::simulate(layout, failed, *order),
@@ -180,7 +198,7 @@ impl<'a> Engine<'a> {
             let Some(prediction) = self.run(model, failed, budget) else {
                 return failure.map_or(Judgment::OverBudget, Judgment::MayFail);
             };
-            is_exact &= prediction.is_exact;
+            is_exact &= prediction.is_exact || prediction.holds_for_all_ties;
             if prediction.succeeds() {
                 some_succeed = true;
             } else if failure.is_none() {

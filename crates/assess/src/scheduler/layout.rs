@@ -29,7 +29,7 @@ pub(super) struct Layout<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) placement: &'a Placement,
     /// The placement before any earlier failure.
-    original: &'a Placement,
+    pub(super) original: &'a Placement,
     /// Free capacity under the hard rules. VMs that may be shut down take none.
     pub(super) hard: Rooms<'a>,
     /// The same under all rules. `None`: every rule is hard.

@@ -23,6 +23,12 @@ pub struct Prediction {
     pub stranded: Vec<VmIndex>,
     /// What the first of them lacks.
     pub shortfall: Option<Stranded>,
+    /// Running VMs of surviving hosts that are stopped and booted again, each with its host afterward.
+    pub rebooted: Vec<(VmIndex, HostIndex)>,
+    /// Pairs of a VM and another one that must have started before it.
+    pub waits: Vec<(VmIndex, VmIndex)>,
+    /// Whether it succeeds or goes wrong however ties are broken, even if the hosts may differ.
+    pub(super) holds_for_all_ties: bool,
 }
 
 /// How a [`Prediction`] was made.
@@ -133,12 +139,21 @@ impl Prediction {
             overcommitted,
             stranded,
             shortfall,
+            rebooted: Vec::new(),
+            waits: Vec::new(),
+            holds_for_all_ties: false,
         }
     }
 
     /// Whether every VM that must run does, within the plan's memory limit.
     pub fn succeeds(&self) -> bool {
         self.stranded.is_empty() && self.overcommitted.is_empty()
+    }
+
+    /// The running VMs that are stopped and booted again without changing their host.
+    pub fn rebooted_in_place(&self) -> impl Iterator<Item = (VmIndex, Option<HostIndex>)> {
+        let all = self.rebooted.iter().map(|(vm, host)| (*vm, Some(*host)));
+        all.filter(|one| !self.displaced.contains(one))
     }
 
     /// Orders outcomes: VMs that stay down are worse than any overcommitment.

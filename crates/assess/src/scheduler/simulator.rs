@@ -1,7 +1,9 @@
 //! The scheduler of a plan, and the facts that schedulers use but a [`Cluster`] does not contain.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
+use super::pacemaker::Imported;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::{host_room, restart_memory, vm_overhead};
 use crate::cluster::{Cluster, HostIndex, Vm};
@@ -52,6 +54,8 @@ pub struct Simulator {
     pub(super) orders_by_priority: bool,
     pub(super) honors_preferences: bool,
     pub(super) is_pacemaker: bool,
+    /// The imported Pacemaker configuration.
+    pub(super) pacemaker: Option<Arc<Imported>>,
     /// Whether some VMs must share a fault domain or a site.
     pub(super) has_site_affinity: bool,
     /// One entry for each VM group, or for each VM if `first_members` is set.
@@ -139,6 +143,7 @@ impl Simulator {
             honors_preferences: supports_preferences(plan.platform)
                 && (is_pacemaker || plan.platform != PlatformId::KvmPacemaker),
             is_pacemaker,
+            pacemaker: Imported::new(plan, cluster, &names).map(Arc::new),
             has_site_affinity: is_pacemaker && has_site_affinity(plan),
             guests: plan.vms.iter().map(guest).collect(),
             first_members: None,
@@ -166,6 +171,11 @@ impl Simulator {
                 | Scheduler::ProxmoxStatic
                 | Scheduler::ProxmoxDynamic
         )
+    }
+
+    /// Whether the plan specifies a scheduler that also reassigns the VMs of surviving hosts.
+    pub(crate) fn may_move_running_vms(&self) -> bool {
+        self.is_pacemaker && self.effective.is_stated && self.effective.scheduler != Scheduler::Any
     }
 
     /// Adds a VM group for new VMs of one size, and returns its position.

@@ -7,7 +7,7 @@ use crate::assess::checks::cpu::MAX_VCPUS_PER_CORE;
 use crate::assess::checks::{what_goes_wrong, what_is_short};
 use crate::assess::{Answers, RestartHeadroom, RestartLimit};
 use crate::base::Status;
-use crate::base::words::{counted, verb};
+use crate::base::words::{counted, list, verb};
 use crate::cluster::{Cluster, HostIndex, VmIndex};
 use crate::scheduler::{Prediction, PredictionKind, RestartState};
 use crate::settings::choices::Choice;
@@ -27,7 +27,10 @@ pub struct PredictedText {
 
 /// What the scheduler does after one failure. `None`: it has nothing to restart.
 pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<PredictedText> {
-    if prediction.restarts.is_empty() && prediction.displaced.is_empty() {
+    if prediction.restarts.is_empty()
+        && prediction.displaced.is_empty()
+        && prediction.rebooted.is_empty()
+    {
         return None;
     }
     let (cluster, effective) = (&answers.cluster, answers.simulator.effective);
@@ -66,6 +69,16 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
         let vms = counted(moved, "running VM", "running VMs");
         sentence += &format!(" It also moves {vms}.");
     }
+    if !prediction.rebooted.is_empty() {
+        let names = prediction
+            .rebooted
+            .iter()
+            .map(|(vm, _)| super::words::vm_name(cluster, *vm));
+        sentence += &format!(
+            " On the surviving hosts, it stops and boots {}.",
+            list(names, 4)
+        );
+    }
     if answers.simulator.admits_by_reservation {
         sentence += &format!(" {BY_RESERVATION}");
     }
@@ -103,7 +116,12 @@ fn rows<'a>(
     };
     let (restarts, displaced) = (prediction.restarts.iter(), prediction.displaced.iter());
     let restarts = restarts.map(move |one| row(one, before_host, "stays down"));
-    restarts.chain(displaced.map(move |one| row(one, "moves to ", "is stopped")))
+    let rebooted = prediction
+        .rebooted_in_place()
+        .map(move |one| row(&one, "reboots on ", ""));
+    restarts
+        .chain(displaced.map(move |one| row(one, "moves to ", "is stopped")))
+        .chain(rebooted)
 }
 
 /// The headroom that keeps the checks passing. `None`: no VM fits, or all of them do.

@@ -62,13 +62,14 @@ impl Action {
         self.steps.is_empty() && self.fixes.is_empty()
     }
 
-    /// Whether the action may be listed: no check fails afterwards, and none gets worse.
+    /// Whether the action may be listed: no check fails afterwards, none gets worse, and it does no harm.
     pub(super) fn is_fix_for(&self, now: &Outlook) -> bool {
         let is_undecided =
             |one: &Outlook| one.answers.capacity_in(&one.answers.levels).0 == Verdict::Undecided;
         self.then.summary.status != SummaryStatus::NotSafe
             && worsened(&now.summary, &self.then.summary).is_none()
             && (is_undecided(now) || !is_undecided(&self.then))
+            && !self.is_harmful()
     }
 
     /// The cost of its most expensive part.

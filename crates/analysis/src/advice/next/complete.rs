@@ -118,6 +118,9 @@ impl Planner<'_> {
     }
 
     fn keep(&mut self, action: Action) {
+        if action.ignores_dependency() {
+            return;
+        }
         let found = &mut self.found;
         if action.is_fix_for(self.now) {
             let is_same =
@@ -137,7 +140,8 @@ impl Planner<'_> {
         // A direct fix can uncover a failure that it does not cause, so it is always worth continuing from.
         let is_first = found.partial.is_none() && !action.fixes.is_empty();
         let is_unsafe = self.now.summary.status == SummaryStatus::NotSafe;
-        if is_unsafe && (is_first || is_harmless && progress(&action.then) > progress(best)) {
+        let is_better = is_first || is_harmless && progress(&action.then) > progress(best);
+        if is_unsafe && is_better && !action.is_harmful() {
             found.partial = Some(Rc::new(action));
         }
     }

@@ -12,11 +12,13 @@
 //! | `fix` | Direct fixes for single checks, such as enabling HA |
 //! | `search`, `disks`, `votes` | The search for steps |
 //! | `restart` | The search for fixes of the restart check |
+//! | `effect` | What the cluster manager does at once, which must not interrupt a VM |
 //! | `action`, `complete` | The combination of all these into actions |
 
 mod action;
 mod complete;
 mod disks;
+mod effect;
 mod fix;
 pub mod mend;
 pub mod outlook;

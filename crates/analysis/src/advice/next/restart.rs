@@ -14,13 +14,13 @@ use super::step::{Bought, Moved, Step};
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
+use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
 use crate::model::{CheckKind, FailureUnit, Plan, Scheduler};
 use crate::packing::budget;
-use crate::scheduler::{
-    RestartState, restart_preferences, schedulers_of, supports_preferences, with_preferences,
-};
+use crate::scheduler::{RestartState, restart_preferences, supports_preferences, with_preferences};
 use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
+use crate::units::CpuRatio;
 use crate::validate::most_hosts;
 
 /// The most moves that are proposed.
@@ -63,21 +63,30 @@ fn with_step(plan: &Plan, step: Step, effort: Effort) -> Option<Action> {
 }
 
 fn scheduler_mode(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
-    let modes = schedulers_of(plan.platform).iter().copied();
+    let modes = plan.schedulers().iter().copied();
     let modes: Vec<Scheduler> = modes.filter(|mode| *mode != Scheduler::Any).collect();
     let succeeds = |mode: &Scheduler| {
         let simulator = answers.simulator.with_scheduler(*mode);
         simulator.check(&answers.cluster, &answers.placement).state == RestartState::Pass
     };
     // A platform with a single scheduler has no setting for it.
-    let mode = modes
-        .iter()
-        .copied()
-        .filter(|_| modes.len() > 1)
-        .find(succeeds)?;
-    let mut plan = plan.clone();
-    plan.policy.scheduler = Some(mode);
-    Action::from_fixes(vec![Fix::SetScheduler(mode)], plan, effort)
+    let offered = modes.iter().copied().filter(|_| modes.len() > 1);
+    let mut actions = offered.filter(succeeds).filter_map(|mode| {
+        let mut plan = plan.clone();
+        plan.policy.scheduler = Some(mode);
+        // The other strategies enforce the attribute for CPUs too.
+        let has_cpu = |all: &Configuration| {
+            all.vms()
+                .any(|vm| vm.utilization.contains_key(CPU_ATTRIBUTE))
+        };
+        if mode != Scheduler::PacemakerDefault
+            && plan.pacemaker_configuration().is_some_and(has_cpu)
+        {
+            plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
+        }
+        Action::from_fixes(vec![Fix::SetScheduler(mode)], plan, effort)
+    });
+    actions.find(|action| !action.is_harmful())
 }
 
 fn preferences(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {

@@ -3,7 +3,7 @@
 use super::words::{
     any_of, failed_clause, failures_clause, memory_up, order, shortfall, vm_names, vms_of,
 };
-use super::{Check, CheckState};
+use super::{Check, CheckState, what_goes_wrong};
 use crate::assess::{Answers, Basis};
 use crate::base::code;
 use crate::base::problem::Problem;
@@ -113,12 +113,46 @@ pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
         }
         (_, _) if first.is_none() => return refuted(answers),
         ([], _) => format!("{names} cannot be placed even if no host fails."),
-        (failed, _) => format!(
-            "If {}, {names} cannot restart.",
-            failed_clause(cluster, failed)
-        ),
+        (failed, _) => {
+            let clause = failed_clause(cluster, failed);
+            if let Some(check) = after_displacement(answers, worst, &clause, &names) {
+                return check.and(evidence(cluster, worst));
+            }
+            format!("If {clause}, {names} cannot restart.")
+        }
     };
     fail(finding).and(evidence(cluster, worst))
+}
+
+/// The finding if the scheduler starts a VM that does not fit by moving or stopping others. It names a VM that is
+/// really lost, if there is one.
+fn after_displacement(
+    answers: &Answers,
+    worst: &FailingSet,
+    clause: &str,
+    names: &str,
+) -> Option<Check> {
+    let (cluster, simulator) = (&answers.cluster, &answers.simulator);
+    simulator.may_move_running_vms().then_some(())?;
+    let predicted = simulator.predict(cluster, &answers.placement, &worst.hosts);
+    let is_lost = |vm: &VmIndex| predicted.stranded.contains(vm);
+    if !predicted.overcommitted.is_empty() || vms_of(cluster, &worst.left_over).iter().all(is_lost)
+    {
+        return None;
+    }
+    let no_room = format!("If {clause}, there is no room for {names} unless other VMs make way.");
+    let mut losses = [&predicted].into_iter().chain(&answers.restart.finding);
+    Some(match losses.find(|one| !one.stranded.is_empty()) {
+        Some(loss) => {
+            let what = what_goes_wrong(cluster, loss, &|stem| verb(1, stem));
+            fail(format!(
+                "If {}, Pacemaker {what}.",
+                failed_clause(cluster, &loss.failed)
+            ))
+            .and(no_room)
+        }
+        None => fail(no_room),
+    })
 }
 
 /// The amount that is missing after a failure.

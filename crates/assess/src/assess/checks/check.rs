@@ -151,7 +151,15 @@ impl Check {
     pub(super) fn with_notes(self, notes: &[ImportNote]) -> Check {
         let kind = self.kind;
         let own = notes.iter().filter(|note| note.check == kind);
-        own.filter_map(from_note).fold(self, Check::worst_of)
+        let worst = own
+            .clone()
+            .filter_map(from_note)
+            .fold(self, Check::worst_of);
+        // A note about input that was read can still state an assumption.
+        let assumptions = own.filter(|note| note.result == NoteResult::Read);
+        assumptions
+            .filter_map(|note| note.text.as_deref())
+            .fold(worst, Check::and)
     }
 }
 

@@ -1,111 +1,414 @@
-//! The Pacemaker configuration that a plan stands for.
+//! The Pacemaker configuration and status that a plan and a placement stand for.
 //!
-//! Each HA VM is one primitive with stickiness, in the order of the plan. Its demand is its
-//! utilization, and a node's capacity is what other VMs leave of the host. Possible owners are
-//! bans, preferred owners are location scores below the stickiness, and rules are colocations.
+//! The imported resources come first. Each other HA VM is one primitive with stickiness, in the
+//! order of the plan. Possible owners are bans, preferred owners are location scores below the
+//! stickiness, and rules are colocations. Without an import, a VM's demand is its utilization, and
+//! a node's capacity is what other VMs leave of the host.
 
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
 
+use super::actions::Outcome;
+use super::choices::Choices;
+use super::imported::{Entry, Imported};
+use super::rules::{ColocationSet, colocation_sets};
 use crate::base::Interner;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, Priority, Size, VmIndex};
+use crate::cluster::{Dimension, HostIndex, Size, VmIndex};
 use crate::model::FailureUnit;
+use crate::model::pacemaker::{INFINITY, ResourceKind};
 use crate::scheduler::layout::Layout;
 
-pub(super) const INFINITY: i32 = 1_000_000;
-/// The score that stands in for a soft anti-affinity rule, whose real score a plan does not contain.
-const SOFT_SCORE: i32 = -1_000;
+/// The stickiness that is assumed without an import.
+const STICKINESS: i32 = 100;
 
-/// The resources, nodes and constraints before a failure.
+/// The resources, nodes and constraints before a transition.
+#[derive(Clone, Default)]
 pub(in crate::scheduler) struct Cib<'a> {
-    /// By descending priority, then in the order of the plan.
+    pub(super) imported: Option<&'a Imported>,
     pub(super) resources: Vec<Resource>,
+    /// In an imported cluster, each resource has a profile of its own.
     pub(super) profiles: Vec<Profile<'a>>,
-    pub(super) capacity: Vec<Size>,
+    /// The resources outside of groups, by descending priority.
+    pub(super) top_level: Vec<usize>,
+    /// The instances of each imported resource. Only clones have any.
+    pub(super) instances: Vec<Instances>,
+    /// The capacity of each host by attribute.
+    pub(super) capacity: Vec<Vec<i64>>,
+    /// The attributes by which nodes are compared.
+    pub(super) compared: Vec<usize>,
     pub(super) sets: Vec<ColocationSet>,
     /// Whether the plan has rules whose constraints cannot be derived from it.
     pub(in crate::scheduler) is_approximate: bool,
+    /// For each resource, its amounts while it runs and then those for a restart.
+    demands: Vec<i64>,
+    attribute_count: usize,
+    /// Primitives other than VMs whose node has left the cluster since the import.
+    relocated: Vec<usize>,
 }
 
+#[derive(Clone, Copy)]
 pub(super) struct Resource {
-    pub(super) vm: VmIndex,
+    pub(super) vm: Option<VmIndex>,
     /// Its position in [`Cib::profiles`].
     pub(super) profile: usize,
-    /// Its position among the colocated resources.
-    pub(super) colocated: Option<usize>,
+    pub(super) control: Control,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Control {
+    Managed,
+    Disabled,
+    Unmanaged,
 }
 
 /// What resources with the same node scores have in common.
-#[derive(Clone, PartialEq, Eq, Hash)]
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub(super) struct Profile<'a> {
-    pub(super) priority: Priority,
-    pub(super) home: HostIndex,
+    pub(super) priority: i32,
+    pub(super) stickiness: i32,
+    pub(super) home: Option<HostIndex>,
     pub(super) allowed: Option<usize>,
     pub(super) preferred: &'a [HostIndex],
-    /// The resource, if it is colocated and therefore has scores of its own.
+    /// The resource, if it has scores of its own.
     pub(super) only: Option<usize>,
 }
 
-/// The members of one rule, in the order of the plan.
-pub(super) struct ColocationSet {
-    pub(super) members: Vec<usize>,
+/// The nodes of a clone, in ascending order.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) struct Instances {
+    pub(super) running: Vec<HostIndex>,
+    pub(super) promoted: Vec<HostIndex>,
+}
+
+impl Instances {
+    pub(super) fn in_role(&self, is_promoted: bool) -> &[HostIndex] {
+        if is_promoted {
+            &self.promoted
+        } else {
+            &self.running
+        }
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(super) struct Colocation {
+    pub(super) dependent: usize,
+    pub(super) primary: usize,
     pub(super) score: i32,
     pub(super) by: FailureUnit,
+    pub(super) has_influence: bool,
+    pub(super) is_with_promoted: bool,
+}
+
+impl Colocation {
+    pub(super) fn new(dependent: usize, primary: usize, score: i32) -> Colocation {
+        Colocation {
+            dependent,
+            primary,
+            score,
+            by: FailureUnit::Host,
+            has_influence: true,
+            is_with_promoted: false,
+        }
+    }
+}
+
+fn amounts(size: Size) -> impl Iterator<Item = i64> {
+    Dimension::ALL
+        .into_iter()
+        .map(move |dimension| size[dimension])
 }
 
 impl<'a> Cib<'a> {
     pub(in crate::scheduler) fn new(layout: &Layout<'a>) -> Cib<'a> {
-        let (cluster, simulator) = (layout.cluster, layout.simulator);
+        let mut cib = match layout.simulator.pacemaker.as_deref() {
+            Some(imported) => Cib::from_import(layout, imported),
+            None => Cib::from_plan(layout),
+        };
+        cib.is_approximate |= layout.simulator.has_site_affinity;
+        let mut top_level: Vec<usize> = (0..cib.resources.len()).collect();
+        top_level.retain(|resource| cib.group(*resource).is_none());
+        sort_by_key(&mut top_level, |resource| {
+            Reverse(cib.profile(*resource).priority)
+        });
+        Cib { top_level, ..cib }
+    }
+
+    fn from_plan(layout: &Layout<'a>) -> Cib<'a> {
+        let cluster = layout.cluster;
+        let mut cib = Cib {
+            attribute_count: Dimension::ALL.len(),
+            ..Cib::default()
+        };
         let mut capacity: Vec<Size> = cluster.hosts.iter().map(|host| host.capacity).collect();
-        let mut managed: Vec<(VmIndex, HostIndex)> = Vec::new();
+        let mut managed: Vec<VmIndex> = Vec::new();
+        let mut positions = vec![None; cluster.vms.len()];
         for vm in (0..cluster.vms.len() as u32).map(VmIndex) {
             match layout.host_of(vm) {
-                Some(home) if layout.is_managed(vm) => managed.push((vm, home)),
+                Some(_) if layout.is_managed(vm) => {
+                    positions[vm] = Some(managed.len());
+                    managed.push(vm);
+                }
                 Some(home) => capacity[home] -= layout.running_demand(vm),
                 None => {}
             }
         }
-        sort_by_key(&mut managed, |(vm, _)| cluster.vms[*vm].priority);
-        let mut positions: Vec<Option<usize>> = vec![None; cluster.vms.len()];
-        for (position, (vm, _)) in managed.iter().enumerate() {
-            positions[*vm] = Some(position);
-        }
-        let (sets, has_unmanaged_member) = colocation_sets(layout, &positions);
-        let members = sets.iter().flat_map(|set| &set.members);
-        let colocated: BTreeSet<usize> = members.copied().collect();
-        let mut ranks = vec![None; managed.len()];
-        for (rank, member) in colocated.into_iter().enumerate() {
-            ranks[member] = Some(rank);
+        (cib.sets, cib.is_approximate) = colocation_sets(cluster, &positions, |_| true);
+        let mut is_colocated = vec![false; managed.len()];
+        for member in cib.sets.iter().flat_map(|set| &set.members) {
+            is_colocated[*member] = true;
         }
         let mut profiles: Interner<Profile> = Interner::default();
-        let mut resources = Vec::with_capacity(managed.len());
-        for (position, (index, home)) in managed.into_iter().enumerate() {
-            let vm = &cluster.vms[index];
+        for (position, vm) in managed.into_iter().enumerate() {
             let profile = Profile {
-                priority: vm.priority,
-                home,
-                allowed: vm.claim.allowed,
-                preferred: simulator.preferred(vm),
-                only: ranks[position].map(|_| position),
+                priority: -(cluster.vms[vm].priority as i32),
+                stickiness: STICKINESS,
+                only: is_colocated[position].then_some(position),
+                ..Profile::of_vm(layout, vm)
             };
-            resources.push(Resource {
-                vm: index,
+            cib.resources.push(Resource {
+                vm: Some(vm),
                 profile: profiles.insert_full(profile).0,
-                colocated: ranks[position],
+                control: Control::Managed,
             });
+            cib.demands.extend(amounts(layout.running_demand(vm)));
+            cib.demands.extend(amounts(layout.restart_demand(vm)));
         }
-        let has_soft_rule = sets.iter().any(|set| set.score == SOFT_SCORE);
-        Cib {
-            resources,
-            profiles: profiles.into_iter().collect(),
-            capacity,
-            sets,
-            is_approximate: has_soft_rule
-                || has_unmanaged_member
-                || !cluster.soft_affinity.is_empty()
-                || !cluster.apart.is_empty()
-                || simulator.has_site_affinity,
+        cib.profiles = profiles.into_iter().collect();
+        cib.capacity = capacity
+            .into_iter()
+            .map(|size| amounts(size).collect())
+            .collect();
+        let is_compared = |at: &usize| match Dimension::ALL[*at] {
+            Dimension::Memory => true,
+            one @ (Dimension::Vcpus | Dimension::GpuParts) => cluster.dimensions.contains(&one),
+            _ => false,
+        };
+        cib.compared = (0..cib.attribute_count).filter(is_compared).collect();
+        cib
+    }
+
+    fn from_import(layout: &Layout<'a>, imported: &'a Imported) -> Cib<'a> {
+        let cluster = layout.cluster;
+        let mut cib = Cib {
+            imported: Some(imported),
+            capacity: imported.capacity.clone(),
+            attribute_count: imported.attribute_count(),
+            compared: (0..imported.attribute_count()).collect(),
+            ..Cib::default()
+        };
+        let mut vms: Vec<Option<VmIndex>> = vec![None; imported.entries.len()];
+        let mut added = Vec::new();
+        let placed = (0..).map(VmIndex).zip(&cluster.vms);
+        for (index, vm) in placed.filter(|(index, _)| layout.host_of(*index).is_some()) {
+            match imported.vms.get(&(vm.group, vm.member)) {
+                Some(entry) => vms[*entry] = Some(index),
+                None if layout.is_managed(index) => added.push(index),
+                None => {}
+            }
         }
+        for (entry, vm) in imported.entries.iter().zip(vms) {
+            cib.add_entry(layout, entry, vm);
+        }
+        for vm in added {
+            let guest = layout.simulator.guest(&cluster.vms[vm]);
+            let demand: Vec<i64> = imported
+                .demand_of_new(guest.configured, guest.vcpus)
+                .collect();
+            let profile = Profile {
+                priority: imported.priority_number(cluster.vms[vm].priority),
+                stickiness: imported.stickiness,
+                ..Profile::of_vm(layout, vm)
+            };
+            cib.add(Some(vm), profile, Control::Managed, &demand);
+        }
+        if !imported.with_own_rules.is_empty() {
+            let mut positions = vec![None; cluster.vms.len()];
+            for (position, resource) in cib.resources.iter().enumerate() {
+                if let Some(vm) = resource.vm {
+                    positions[vm] = Some(position);
+                }
+            }
+            let has_own = |vm: VmIndex| imported.with_own_rules.contains(&cluster.vms[vm].group);
+            (cib.sets, cib.is_approximate) = colocation_sets(cluster, &positions, has_own);
+        }
+        cib.is_approximate |= imported.is_approximate;
+        cib.follow_moved_vms(imported);
+        let has_left = |host: HostIndex| {
+            let had_vms = layout.counts[host] == 0 && layout.original.0.contains(&Some(host));
+            had_vms || !layout.hard.is_open(host)
+        };
+        cib.relocated = (0..imported.entries.len())
+            .filter(|at| {
+                cib.kind(*at) == ResourceKind::Primitive && cib.home(*at).is_some_and(has_left)
+            })
+            .collect();
+        cib
+    }
+
+    fn add_entry(&mut self, layout: &Layout<'a>, entry: &Entry, vm: Option<VmIndex>) {
+        let stored = &entry.stored;
+        let control = match vm {
+            _ if stored.unmanaged => Control::Unmanaged,
+            Some(vm) if !layout.is_managed(vm) => Control::Unmanaged,
+            None if stored.disabled || stored.kind == ResourceKind::Vm => Control::Disabled,
+            _ => Control::Managed,
+        };
+        let mut profile = vm.map(|vm| Profile::of_vm(layout, vm)).unwrap_or_default();
+        (profile.priority, profile.stickiness) = (entry.priority, stored.stickiness);
+        if stored.kind != ResourceKind::Vm {
+            profile.home = entry.hosts.first().copied();
+        }
+        let mut instances = Instances::default();
+        if stored.kind == ResourceKind::Clone {
+            let sorted = |hosts: &[HostIndex]| {
+                layout
+                    .cluster
+                    .host_indices()
+                    .filter(|host| hosts.contains(host))
+                    .collect()
+            };
+            (instances.running, instances.promoted) =
+                (sorted(&entry.hosts), sorted(&entry.promoted_hosts));
+        }
+        self.instances.push(instances);
+        self.add(vm, profile, control, &entry.demand);
+    }
+
+    fn add(&mut self, vm: Option<VmIndex>, profile: Profile<'a>, control: Control, demand: &[i64]) {
+        let position = self.resources.len();
+        self.profiles.push(Profile {
+            only: Some(position),
+            ..profile
+        });
+        self.resources.push(Resource {
+            vm,
+            profile: position,
+            control,
+        });
+        self.demands.extend(demand.iter().chain(demand));
+    }
+
+    /// Moves the primitives that must share a node with a VM that the placement has moved.
+    fn follow_moved_vms(&mut self, imported: &Imported) {
+        let has_moved =
+            |cib: &Cib, at: usize| cib.home(at) != imported.entries[at].hosts.first().copied();
+        let mut is_changed = true;
+        while std::mem::take(&mut is_changed) {
+            for colocation in imported
+                .colocations
+                .iter()
+                .filter(|one| one.score == INFINITY)
+            {
+                let [one, other] =
+                    [colocation.dependent, colocation.primary].map(|at| self.first_member(at));
+                for (leader, follower) in [(one, other), (other, one)] {
+                    if self.kind(follower) == ResourceKind::Primitive
+                        && imported.entries[leader].hosts == imported.entries[follower].hosts
+                        && self.home(leader).is_some()
+                        && has_moved(self, leader)
+                        && !has_moved(self, follower)
+                    {
+                        self.profiles[follower].home = self.home(leader);
+                        is_changed = true;
+                    }
+                }
+            }
+        }
+    }
+
+    /// The same state with a node for each primitive whose present one is not known. `None`: all are known.
+    pub(super) fn with_chosen_hosts(
+        &self,
+        layout: &Layout,
+        choices: &mut Choices,
+    ) -> Option<Cib<'a>> {
+        self.relocated.first()?;
+        let mut chosen = self.clone();
+        for resource in std::mem::take(&mut chosen.relocated) {
+            let scores = &self.entry(resource)?.scores;
+            let mut hosts: Vec<HostIndex> = layout.hard.open_hosts().collect();
+            hosts.retain(|host| !scores.contains(&(*host, -INFINITY)));
+            chosen.profiles[resource].home = choices.pick(&hosts);
+        }
+        Some(chosen)
+    }
+
+    /// The state of an imported cluster after a transition. `None`: it is unchanged, or not imported.
+    pub(super) fn after(&self, outcome: &Outcome) -> Option<Cib<'a>> {
+        self.imported?;
+        let primitives = (0..self.resources.len()).filter(|at| self.is_primitive(*at));
+        let moved: Vec<usize> = primitives
+            .filter(|at| self.home(*at) != outcome.hosts[*at])
+            .collect();
+        if moved.is_empty() && self.instances == outcome.instances {
+            return None;
+        }
+        let mut after = self.clone();
+        after.instances.clone_from(&outcome.instances);
+        for resource in moved {
+            after.profiles[resource].home = outcome.hosts[resource];
+        }
+        for (profile, instances) in after.profiles.iter_mut().zip(&outcome.instances) {
+            if !profile
+                .home
+                .is_some_and(|home| instances.running.contains(&home))
+            {
+                profile.home = instances.running.first().copied().or(profile.home);
+            }
+        }
+        Some(after)
+    }
+
+    pub(super) fn entry(&self, resource: usize) -> Option<&'a Entry> {
+        self.imported?.entries.get(resource)
+    }
+
+    pub(super) fn kind(&self, resource: usize) -> ResourceKind {
+        self.entry(resource)
+            .map_or(ResourceKind::Vm, |entry| entry.stored.kind)
+    }
+
+    pub(super) fn is_primitive(&self, resource: usize) -> bool {
+        matches!(
+            self.kind(resource),
+            ResourceKind::Vm | ResourceKind::Primitive
+        )
+    }
+
+    pub(super) fn is_clone(&self, resource: usize) -> bool {
+        self.kind(resource) == ResourceKind::Clone
+    }
+
+    pub(super) fn group(&self, resource: usize) -> Option<usize> {
+        self.entry(resource)?.group
+    }
+
+    pub(super) fn members(&self, resource: usize) -> &'a [usize] {
+        self.entry(resource).map_or(&[], |entry| &entry.members)
+    }
+
+    /// The first member of a group, or any other resource itself.
+    pub(super) fn first_member(&self, resource: usize) -> usize {
+        self.members(resource).first().copied().unwrap_or(resource)
+    }
+
+    pub(super) fn last_member(&self, resource: usize) -> usize {
+        self.members(resource).last().copied().unwrap_or(resource)
+    }
+
+    pub(super) fn profile(&self, resource: usize) -> &Profile<'a> {
+        &self.profiles[self.resources[resource].profile]
+    }
+
+    /// The node that a resource runs on before the transition.
+    pub(super) fn home(&self, resource: usize) -> Option<HostIndex> {
+        self.profile(self.first_member(resource)).home
+    }
+
+    pub(super) fn demand(&self, resource: usize, is_restart: bool) -> &[i64] {
+        let start = (2 * resource + usize::from(is_restart)) * self.attribute_count;
+        &self.demands[start..start + self.attribute_count]
     }
 
     /// The number of colocation constraints whose direction the plan does not specify.
@@ -125,32 +428,14 @@ impl<'a> Cib<'a> {
     }
 }
 
-/// The rules among resources, and whether one of them also has a member that is no resource.
-fn colocation_sets(layout: &Layout, positions: &[Option<usize>]) -> (Vec<ColocationSet>, bool) {
-    let cluster = layout.cluster;
-    let mut apart: Vec<Vec<VmIndex>> = vec![Vec::new(); cluster.exclusion_groups.len()];
-    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
-        for group in vm.claim.exclusions.iter().filter(|_| vm.unit.is_some()) {
-            apart[*group as usize].push(index);
+impl<'a> Profile<'a> {
+    fn of_vm(layout: &Layout<'a>, index: VmIndex) -> Profile<'a> {
+        let vm = &layout.cluster.vms[index];
+        Profile {
+            home: layout.host_of(index),
+            allowed: vm.claim.allowed,
+            preferred: layout.simulator.preferred(vm),
+            ..Profile::default()
         }
     }
-    let anti_affinity = apart.iter().zip(0_u32..).map(|(vms, group)| {
-        let is_hard = cluster.is_hard(group);
-        let score = if is_hard { -INFINITY } else { SOFT_SCORE };
-        (vms, score, cluster.exclusion_groups[group as usize].by)
-    });
-    let units = cluster.units.iter();
-    let affinity = units.map(|unit| (&unit.vms, INFINITY, FailureUnit::Host));
-    let (mut sets, mut has_unmanaged_member) = (Vec::new(), false);
-    for (vms, score, by) in anti_affinity.chain(affinity) {
-        if vms.len() < 2 {
-            continue;
-        }
-        let members: Vec<usize> = vms.iter().filter_map(|vm| positions[*vm]).collect();
-        has_unmanaged_member |= !members.is_empty() && members.len() < vms.len();
-        if members.len() > 1 {
-            sets.push(ColocationSet { members, score, by });
-        }
-    }
-    (sets, has_unmanaged_member)
 }

@@ -130,7 +130,7 @@ fn each_kind_of_wrong_text_has_its_own_sentence() {
     check("{}", "E3002", &["format"]);
     check(r#"{"format":"tool","version":1}"#, "E3002", &["tool"]);
     check(r#"{"format":"headroom-plan"}"#, "E3002", &["version"]);
-    check(&valid.replace(": 1,", ": 4,"), "E3003", &["5"]);
+    check(&valid.replace(": 1,", ": 5,"), "E3003", &["5"]);
     check(&valid[..valid.len() / 2], "E3001", &["EOF"]);
     check(&valid.replace("cores", "kores"), "E3001", &["kores"]);
     check(&valid.replace("524288", "-1"), "E3001", &[]);

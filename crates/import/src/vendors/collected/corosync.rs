@@ -1,4 +1,5 @@
-//! Reads quorum settings from `corosync.conf`, as described in votequorum(5) and corosync-qdevice(8).
+//! Reads quorum settings and timers from `corosync.conf`, as described in corosync.conf(5),
+//! votequorum(5) and corosync-qdevice(8).
 
 use std::collections::BTreeMap;
 
@@ -51,6 +52,25 @@ impl<'a> Corosync<'a> {
 
     pub(super) fn cluster_name(&self) -> Option<&'a str> {
         self.options.get("cluster_name").copied()
+    }
+
+    /// The effective token and consensus timeouts in milliseconds, unless no timer is configured.
+    pub(super) fn timeouts(&self) -> [Option<u32>; 2] {
+        let number = |key| {
+            self.options
+                .get(key)
+                .and_then(|value| value.parse::<u32>().ok())
+        };
+        let [token, coefficient, consensus] =
+            ["token", "token_coefficient", "consensus"].map(number);
+        if token.or(coefficient).or(consensus).is_none() {
+            return [None; 2];
+        }
+        let further = coefficient
+            .unwrap_or(650)
+            .saturating_mul(self.nodes.len().saturating_sub(2) as u32);
+        let token = token.unwrap_or(3_000).saturating_add(further);
+        [token, consensus.unwrap_or(token.saturating_add(token / 5))].map(Some)
     }
 
     /// Sets the votes, `two_node` and the witness. `name_of` finds a host that is listed only by its node id.

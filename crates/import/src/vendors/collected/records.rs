@@ -125,6 +125,7 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
     let (new, policy) = (&from.policy, &mut plan.policy);
     if from.platform == plan.platform {
         policy.scheduler = new.scheduler.or(policy.scheduler);
+        plan.pacemaker.clone_from(&from.pacemaker);
     }
     if new.witness.is_some() || new.two_node.is_some() {
         policy.two_node = new.two_node;

@@ -3,6 +3,7 @@
 
 mod balance;
 mod effect;
+mod effects;
 mod frontier;
 mod growth;
 mod hosts;

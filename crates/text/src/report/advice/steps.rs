@@ -8,6 +8,7 @@ use super::super::quorum::{beside, witness};
 use super::super::reason::rule;
 use super::super::storage::{ADD_WITNESS, keep_apart};
 use super::super::words::{unit_name, vms_of};
+use super::effects;
 use super::hosts::{places, size};
 use crate::advice::change::sites_of_new;
 use crate::advice::moves::{Advice, Move, MoveMethod, Moves};
@@ -24,17 +25,36 @@ use crate::validate::pool_called;
 /// Up to this many moves are named in the sentence itself.
 const FEW: usize = 2;
 
-/// A sentence for each part of an action, in their order.
+/// The instruction for each part of an action, in their order, with its effect on running VMs.
 pub fn sentences(action: &Action) -> Vec<String> {
     let fixes = |last: bool| {
         action
             .fixes
             .iter()
             .filter(move |one| one.comes_last() == last)
-            .map(fix)
+            .map(|one| joined(fix(one), effects::of_fix(&action.plan, one)))
     };
-    let steps = action.steps.iter().map(|one| step(action, one));
-    fixes(false).chain(steps).chain(fixes(true)).collect()
+    let steps = action
+        .steps
+        .iter()
+        .map(|one| joined(step(action, one), effects::of_step(action, one)));
+    let [before, after] = effects::of_action(action);
+    let mut all: Vec<String> = before
+        .into_iter()
+        .chain(fixes(false))
+        .chain(steps)
+        .chain(fixes(true))
+        .collect();
+    let last = all.pop().map(|last| joined(last, after));
+    all.extend(last);
+    all
+}
+
+fn joined(instruction: String, effect: Option<String>) -> String {
+    match effect {
+        Some(effect) => format!("{instruction} {effect}"),
+        None => instruction,
+    }
 }
 
 /// The instruction for a fix.
@@ -86,9 +106,9 @@ pub fn fix(fix: &Fix) -> String {
 fn scheduler(mode: Scheduler) -> String {
     let key = mode.word().key;
     match key.split_once('-') {
-        Some(("pacemaker", strategy)) => format!(
-            "Set Pacemaker's placement-strategy to {strategy}, with memory as a utilization attribute of each node and VM."
-        ),
+        Some(("pacemaker", strategy)) => {
+            format!("Set Pacemaker's placement-strategy to {strategy}.")
+        }
         Some(("proxmox", mode)) => {
             format!("Set the HA scheduler mode to {mode} (crs: ha={mode} in datacenter.cfg).")
         }

@@ -1,153 +1,96 @@
-//! Converts location and colocation constraints to owners and rules.
+//! Expands colocation and order constraints to pairs of resources.
 //!
-//! Source: the chapter “Resource Constraints” of Pacemaker Explained.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! Sources: “Resource Constraints” in Pacemaker Explained, and `pcmk_sched_{colocation,ordering}.c`.
 
 use super::super::Collected;
 use super::super::cluster::UNREAD_RULE;
-use super::dependencies::{self, is_mandatory, resources};
-use super::resources::Primitive;
-use super::status::Status;
-use super::values::{INFINITY, score};
+use super::graph::Graph;
+use super::values::{is_false, is_promoted_role, is_true, score};
 use super::xml::Element;
-use crate::model::{CheckKind, NoteResult, PlacementRule, RuleKind};
+use crate::model::pacemaker::{Colocation, Configuration, INFINITY, Order};
+use crate::model::{PlacementRule, RuleKind};
 
-/// The most pairs of a constraint and a VM that are read.
-const MAX_APPLICATIONS: usize = 1_000_000;
+/// The most pairs of resources that are read.
+const MAX_PAIRS: usize = 50_000;
 
-/// Applies all constraints. In an opt-in cluster, a VM runs only on nodes that a constraint names.
-pub(super) fn apply(
-    cluster: &mut Collected,
-    cib: &Element,
-    primitives: &[Primitive<'_>],
-    status: &Status<'_>,
-    unhealthy: &[String],
-    is_opt_in: bool,
-) {
-    let mut vms: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for primitive in primitives {
-        if let Some(index) = cluster.vm(primitive.id) {
-            for name in BTreeSet::from([primitive.id, primitive.top.get("id"), primitive.template])
-            {
-                vms.entry(name).or_default().push(index);
-            }
+/// A resource set, or one side of a plain constraint.
+struct Set<'a> {
+    members: Vec<usize>,
+    is_sequential: bool,
+    /// The role in a colocation, or the action in an order.
+    qualifier: &'a str,
+    score: Option<i32>,
+}
+
+impl Set<'_> {
+    /// The members that a constraint with a neighboring set applies to, at the start of this set.
+    fn head(&self) -> &[usize] {
+        if self.is_sequential {
+            &self.members[..1]
+        } else {
+            &self.members
         }
     }
-    for tag in cib.at("configuration/tags/tag") {
-        let tagged: BTreeSet<usize> = tag
-            .all("obj_ref")
-            .filter_map(|one| vms.get(one.get("id")))
-            .flatten()
-            .copied()
-            .collect();
-        vms.insert(tag.get("id"), tagged.into_iter().collect());
-    }
-    vms.retain(|name, members| !name.is_empty() && !members.is_empty());
-    for group in cib.at("configuration/resources/group") {
-        let members = vms.get(group.get("id")).cloned().unwrap_or_default();
-        cluster.add_rule(rule(group, INFINITY), members);
-    }
-    let constraints = cib
-        .at("configuration/constraints")
-        .into_iter()
-        .flat_map(|list| &list.children);
-    let failed = primitives
-        .iter()
-        .filter(|one| !one.is_vm && !failed_on(cluster, one, status).is_empty());
-    let limited = dependencies::limited(cib, primitives, failed.map(|one| one.id).collect());
-    for primitive in primitives.iter().filter(|one| limited.contains(one.id)) {
-        let group = primitive.top.get("id");
-        if vms.contains_key(group) {
-            cluster.flag(UNREAD_RULE, group);
-        }
-    }
-    // A VM may depend on a clone that runs on every node, such as a cluster file system.
-    let mut everywhere = BTreeSet::new();
-    for primitive in primitives
-        .iter()
-        .filter(|primitive| primitive.top.name == "clone" && !is_opt_in)
-    {
-        let is_limited = primitive.meta.is("promotable")
-            || primitive
-                .meta
-                .amount("clone-max")
-                .is_some_and(|most| (most as usize) < cluster.plan.hosts.len());
-        let names = [primitive.id, primitive.top.get("id")];
-        if !is_limited && !names.iter().any(|name| limited.contains(name)) {
-            everywhere.extend(names);
-        }
-    }
-    let mut scores: BTreeMap<usize, BTreeMap<String, i64>> = BTreeMap::new();
-    let mut exclusive: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
-    let mut applications = 0;
-    for constraint in constraints {
-        if applications > MAX_APPLICATIONS {
-            cluster.flag(UNREAD_RULE, constraint.get("id"));
-            continue;
-        }
-        let named = resources(constraint);
-        let members: BTreeSet<usize> = named
-            .iter()
-            .filter_map(|name| vms.get(name))
-            .flatten()
-            .copied()
-            .collect();
-        applications += members.len();
-        let has_pattern = !constraint.get("rsc-pattern").is_empty();
-        if members.is_empty() && !has_pattern {
-            continue;
-        }
-        let others: Vec<&str> = named
-            .iter()
-            .copied()
-            .filter(|name| !vms.contains_key(name))
-            .collect();
-        let is_read = match constraint.name.as_str() {
-            "rsc_location" if !has_pattern => {
-                location(cluster, constraint, &members, &mut scores, &mut exclusive)
-            }
-            "rsc_colocation" => colocation(cluster, constraint, members, &others, &everywhere),
-            // A VM cannot start if an earlier resource has no node left.
-            "rsc_order" => {
-                let from_limited = named.iter().skip_while(|name| !limited.contains(*name));
-                !is_mandatory(constraint)
-                    || !from_limited.skip(1).any(|name| vms.contains_key(name))
-            }
-            _ => false,
-        };
-        if !is_read {
-            cluster.flag(UNREAD_RULE, constraint.get("id"));
-        }
-    }
-    for primitive in primitives {
-        if let Some(index) = cluster.vm(primitive.id) {
-            let mut own = scores.remove(&index).unwrap_or_default();
-            let mut banned = failed_on(cluster, primitive, status);
-            if let Some(owners) = exclusive.remove(&index) {
-                banned.extend(cluster.other_hosts(&Vec::from_iter(owners)));
-            }
-            if !primitive.meta.is("allow-unhealthy-nodes") {
-                banned.extend_from_slice(unhealthy);
-            } else if !unhealthy.is_empty() {
-                const EXEMPT: &str = "These VMs may run on unhealthy nodes, but the resources that they need may not: {}.";
-                cluster.flag_vm((CheckKind::Rules, NoteResult::Unread, EXEMPT), index);
-            }
-            own.extend(banned.into_iter().map(|host| (host, -INFINITY)));
-            apply_scores(
-                cluster,
-                index,
-                own,
-                primitive.meta.score("resource-stickiness").unwrap_or(0),
-                is_opt_in,
-            );
+
+    fn tail(&self) -> &[usize] {
+        if self.is_sequential {
+            &self.members[self.members.len() - 1..]
+        } else {
+            &self.members
         }
     }
 }
 
-fn rule(element: &Element, score: i64) -> PlacementRule {
-    PlacementRule {
-        name: element.get("id").to_owned(),
+/// Methods that return `None` have met something that is not modeled.
+struct Reader<'a> {
+    cluster: &'a mut Collected,
+    graph: &'a Graph<'a>,
+    configuration: &'a mut Configuration,
+}
+
+/// Stores the constraints, and adds a rule for each colocation of VMs.
+pub(super) fn read(
+    cluster: &mut Collected,
+    graph: &Graph<'_>,
+    cib: &Element,
+    configuration: &mut Configuration,
+) {
+    let mut reader = Reader {
+        cluster,
+        graph,
+        configuration,
+    };
+    for constraint in cib
+        .at("configuration/constraints")
+        .into_iter()
+        .flat_map(|list| &list.children)
+    {
+        let result = match constraint.name.as_str() {
+            "rsc_location" => continue,
+            "rsc_colocation" => reader.colocation(constraint),
+            "rsc_order" => reader.order(constraint),
+            _ => None,
+        };
+        if result.is_none() {
+            reader.cluster.flag(UNREAD_RULE, constraint.get("id"));
+        }
+    }
+}
+
+/// Adds a rule for the VMs of these resources, and returns its name. `None`: fewer than two of them have VMs.
+pub(super) fn add_rule(
+    cluster: &mut Collected,
+    graph: &Graph<'_>,
+    name: &str,
+    score: i32,
+    resources: &[usize],
+) -> Option<String> {
+    resources
+        .iter()
+        .filter(|one| graph.vms_in(**one).next().is_some())
+        .nth(1)?;
+    let rule = PlacementRule {
+        name: name.to_owned(),
         kind: if score > 0 {
             RuleKind::Affinity
         } else {
@@ -155,137 +98,194 @@ fn rule(element: &Element, score: i64) -> PlacementRule {
         },
         hard: Some(score.abs() == INFINITY),
         ..PlacementRule::default()
-    }
+    };
+    // The VMs of a group share a host, so one of them keeps the group apart.
+    let count = if score > 0 { usize::MAX } else { 1 };
+    let position = cluster.plan.rules.len();
+    cluster.add_rule(
+        rule,
+        resources
+            .iter()
+            .flat_map(|one| graph.vms_in(*one).take(count)),
+    );
+    cluster
+        .plan
+        .rules
+        .get(position)
+        .map(|rule| rule.name.clone())
 }
 
-/// Adds a location constraint's score to its nodes. Of rules, only a comparison with the node's name is read.
-///
-/// A VM with exclusive resource discovery runs only on the nodes of such constraints, which `exclusive` collects.
-fn location(
-    cluster: &Collected,
-    constraint: &Element,
-    members: &BTreeSet<usize>,
-    scores: &mut BTreeMap<usize, BTreeMap<String, i64>>,
-    exclusive: &mut BTreeMap<usize, BTreeSet<String>>,
-) -> bool {
-    let (hosts, value) = match constraint.at("rule").as_slice() {
-        [] => (
-            cluster.host_names([constraint.get("node")]),
-            constraint.get("score"),
-        ),
-        [rule] => match rule.children.as_slice() {
-            [test] if test.get("attribute") == "#uname" => {
-                let named = cluster.host_names([test.get("value")]);
-                match test.get("operation") {
-                    "eq" => (named, rule.get("score")),
-                    "ne" => (cluster.other_hosts(&named), rule.get("score")),
-                    _ => return false,
+impl Reader<'_> {
+    /// The resource sets of a constraint, or else its two `sides`, each as an id and a qualifier.
+    fn sets<'e>(
+        &self,
+        constraint: &'e Element,
+        qualifier: &str,
+        sides: [(&str, &'e str); 2],
+    ) -> Option<Vec<Set<'e>>> {
+        self.check_limit()?;
+        let mut sets = Vec::new();
+        for set in constraint.all("resource_set") {
+            if is_false(set.get("require-all")) || set.get("ordering") == "listed" {
+                return None;
+            }
+            let mut members = Vec::new();
+            for reference in set.all("resource_ref") {
+                let found = self.graph.find(reference.get("id"));
+                (!found.is_empty() && members.len() < MAX_PAIRS).then(|| members.extend(found))?;
+            }
+            sets.push(Set {
+                members,
+                is_sequential: !is_false(set.get("sequential")),
+                qualifier: set.get(qualifier),
+                score: score(set.get("score")),
+            });
+        }
+        if sets.is_empty() {
+            sets.extend(sides.map(|(key, qualifier)| Set {
+                members: self.graph.find(constraint.get(key)).to_vec(),
+                is_sequential: false,
+                qualifier,
+                score: None,
+            }));
+        }
+        sets.iter()
+            .all(|set| !set.members.is_empty())
+            .then_some(sets)
+    }
+
+    fn check_limit(&self) -> Option<()> {
+        (self.configuration.colocations.len() + self.configuration.orders.len() < MAX_PAIRS)
+            .then_some(())
+    }
+
+    fn colocation(&mut self, constraint: &Element) -> Option<()> {
+        matches!(constraint.get("node-attribute"), "" | "#uname").then_some(())?;
+        let sides = [
+            ("rsc", constraint.get("rsc-role")),
+            ("with-rsc", constraint.get("with-rsc-role")),
+        ];
+        let sets = self.sets(constraint, "role", sides)?;
+        let value = score(constraint.get("score")).unwrap_or(0);
+        for set in sets
+            .iter()
+            .filter(|set| set.is_sequential && set.members.len() > 1)
+        {
+            self.colocate(
+                constraint,
+                set.score.unwrap_or(value),
+                &set.members,
+                [set.qualifier; 2],
+            )?;
+        }
+        for (dependents, primaries) in sets.iter().zip(&sets[1..]) {
+            for dependent in dependents.head() {
+                for primary in primaries.tail() {
+                    self.colocate(
+                        constraint,
+                        value,
+                        &[*primary, *dependent],
+                        [primaries.qualifier, dependents.qualifier],
+                    )?;
                 }
             }
-            _ => return false,
-        },
-        _ => return false,
-    };
-    let Some(value) = score(value) else {
-        return false;
-    };
-    for &index in members {
-        for host in &hosts {
-            if constraint.get("resource-discovery") == "exclusive" {
-                exclusive.entry(index).or_default().insert(host.clone());
+        }
+        Some(())
+    }
+
+    /// Colocates each resource with the one before it, or keeps it apart from all before it.
+    fn colocate(
+        &mut self,
+        constraint: &Element,
+        score: i32,
+        members: &[usize],
+        [primary_role, dependent_role]: [&str; 2],
+    ) -> Option<()> {
+        if score == 0 {
+            return Some(());
+        }
+        let is_any = |role: &str| matches!(role, "" | "Started");
+        let is_promoted = is_promoted_role(primary_role);
+        (is_any(dependent_role) && (is_promoted || is_any(primary_role))).then_some(())?;
+        let graph = self.graph;
+        let rule = add_rule(self.cluster, graph, constraint.get("id"), score, members);
+        for (at, dependent) in members.iter().enumerate().skip(1) {
+            for primary in &members[if score > 0 { at - 1 } else { 0 }..at] {
+                self.check_limit()?;
+                // Such a dependent can push a clone's instance off its node.
+                (score > 0 || !graph.is_clone(*primary)).then_some(())?;
+                let mut colocation = Colocation::default();
+                colocation
+                    .dependent
+                    .clone_from(&graph.resources[*dependent].name);
+                colocation
+                    .primary
+                    .clone_from(&graph.resources[*primary].name);
+                (colocation.score, colocation.promoted) = (score, is_promoted);
+                colocation.noncritical = match constraint.get("influence") {
+                    "" => graph.resources[*dependent].noncritical,
+                    text => !is_true(text),
+                };
+                colocation.rule.clone_from(&rule);
+                self.configuration.colocations.push(colocation);
             }
-            let sum = scores
-                .entry(index)
-                .or_default()
-                .entry(host.clone())
-                .or_default();
-            *sum = if (*sum).min(value) == -INFINITY {
-                -INFINITY
-            } else {
-                (*sum + value).clamp(-INFINITY, INFINITY)
-            };
         }
+        Some(())
     }
-    true
-}
 
-/// `others` are the constraint's resources that are not VMs.
-fn colocation(
-    cluster: &mut Collected,
-    constraint: &Element,
-    members: BTreeSet<usize>,
-    others: &[&str],
-    everywhere: &BTreeSet<&str>,
-) -> bool {
-    let sets = constraint.at("resource_set");
-    let is_plain = matches!(constraint.get("node-attribute"), "" | "#uname")
-        && sets.len() <= 1
-        && sets
-            .iter()
-            .all(|set| set.get("sequential") != "false" && set.get("score").is_empty());
-    let Some(value) = score(constraint.get("score")).filter(|_| is_plain) else {
-        return false;
-    };
-    // A resource that follows a VM does not limit it.
-    let follows = others == [constraint.get("rsc")];
-    if !(others.is_empty()
-        || follows
-        || value > 0 && others.iter().all(|name| everywhere.contains(name)))
-    {
-        return false;
-    }
-    // Anti-affinity between groups of VMs is not anti-affinity between all of their members.
-    if value < 0 && members.len() > resources(constraint).len() - others.len() {
-        return false;
-    }
-    if value != 0 {
-        cluster.add_rule(rule(constraint, value), members);
-    }
-    true
-}
-
-/// The nodes on which a resource's fail count has reached its migration threshold.
-fn failed_on(cluster: &Collected, primitive: &Primitive<'_>, status: &Status<'_>) -> Vec<String> {
-    let threshold = primitive
-        .meta
-        .score("migration-threshold")
-        .unwrap_or(INFINITY);
-    let prefix = format!("fail-count-{}#", primitive.id);
-    let nodes = status.online.iter().filter(|(_, attributes)| {
-        let counts = attributes.pairs.range::<&str, _>(prefix.as_str()..);
-        let counts = counts.take_while(|(name, _)| name.starts_with(&prefix));
-        threshold > 0 && counts.filter_map(|(_, count)| score(count)).sum::<i64>() >= threshold
-    });
-    cluster.host_names(nodes.map(|(name, _)| name))
-}
-
-/// A node with a negative score cannot run the VM, and nodes with higher scores are preferred.
-fn apply_scores(
-    cluster: &mut Collected,
-    index: usize,
-    mut scores: BTreeMap<String, i64>,
-    stickiness: i64,
-    is_opt_in: bool,
-) {
-    if scores.is_empty() && !is_opt_in {
-        return;
-    }
-    let has_preference = scores.values().any(|&score| score > 0);
-    for host in &cluster.plan.vms[index].current_hosts {
-        if !is_opt_in || scores.contains_key(host) {
-            let score = scores.entry(host.clone()).or_default();
-            *score += if *score == -INFINITY { 0 } else { stickiness };
+    fn order(&mut self, constraint: &Element) -> Option<()> {
+        let first_action = constraint.get("first-action");
+        let then_action = Some(constraint.get("then-action")).filter(|action| !action.is_empty());
+        let sides = [
+            ("first", first_action),
+            ("then", then_action.unwrap_or(first_action)),
+        ];
+        let sets = self.sets(constraint, "action", sides)?;
+        for set in sets.iter().filter(|set| set.is_sequential) {
+            for pair in set.members.windows(2) {
+                self.add_order(constraint, [pair[0], pair[1]], [set.qualifier; 2])?;
+            }
         }
+        for (earlier, later) in sets.iter().zip(&sets[1..]) {
+            for first in earlier.tail() {
+                for then in later.head() {
+                    self.add_order(
+                        constraint,
+                        [*first, *then],
+                        [earlier.qualifier, later.qualifier],
+                    )?;
+                }
+            }
+        }
+        Some(())
     }
-    let hosts = cluster.other_hosts(&[]).into_iter();
-    let allowed: Vec<String> = hosts
-        .filter(|host| scores.get(host).map_or(!is_opt_in, |&score| score >= 0))
-        .collect();
-    cluster.restrict(index, &allowed);
-    if has_preference {
-        cluster.prefer(
-            index,
-            scores.into_iter().filter(|(_, score)| *score > 0).collect(),
-        );
+
+    fn add_order(
+        &mut self,
+        constraint: &Element,
+        mut pair: [usize; 2],
+        actions: [&str; 2],
+    ) -> Option<()> {
+        self.check_limit()?;
+        let mut order = Order::default();
+        order.asymmetrical = is_false(constraint.get("symmetrical"));
+        order.optional = match constraint.get("kind") {
+            "" => score(constraint.get("score")) == Some(0),
+            kind => kind != "Mandatory",
+        };
+        match actions {
+            ["" | "start" | "promote", "" | "start" | "promote"] => {
+                order.promoted = actions[0] == "promote"
+            }
+            // A symmetrical order of stops implies the reverse order of starts.
+            ["stop", "stop" | "demote"] if !order.asymmetrical => {
+                pair.reverse();
+                order.promoted = actions[1] == "demote";
+            }
+            _ => return order.optional.then_some(()),
+        }
+        [order.first, order.then] = pair.map(|one| self.graph.resources[one].name.clone());
+        self.configuration.orders.push(order);
+        Some(())
     }
 }

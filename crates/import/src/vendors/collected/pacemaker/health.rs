@@ -4,8 +4,8 @@
 
 use super::super::Collected;
 use super::Node;
-use super::status::Status;
-use super::values::{INFINITY, Values, score};
+use super::values::{Values, score};
+use crate::model::pacemaker::INFINITY;
 use crate::model::{CheckKind, NoteResult};
 
 /// Returns the hosts with a health score of `-INFINITY`, and reports those with other scores.
@@ -13,7 +13,6 @@ pub(super) fn banned_hosts(
     cluster: &mut Collected,
     options: &Values<'_>,
     nodes: &[Node<'_>],
-    status: &Status<'_>,
 ) -> Vec<String> {
     let option = |name: &str| options.score(name).unwrap_or(0);
     let strategy = options.text("node-health-strategy").to_ascii_lowercase();
@@ -31,9 +30,9 @@ pub(super) fn banned_hosts(
     };
     let mut banned = Vec::new();
     for node in nodes {
-        let transient = status.online.get(node.name).cloned().unwrap_or_default();
-        let attributes = transient.or(&node.attributes).pairs;
-        let scores: Vec<i64> = attributes
+        let scores: Vec<i32> = node
+            .attributes
+            .pairs
             .iter()
             .filter(|(name, _)| name.starts_with("#health"))
             .map(|(_, value)| match value.to_ascii_lowercase().as_str() {

@@ -4,8 +4,11 @@
 //! `NodeUtilization` in resource-agents.
 
 mod constraints;
-mod dependencies;
+mod fencing;
+mod graph;
 mod health;
+mod locations;
+mod owners;
 mod resources;
 mod status;
 mod values;
@@ -18,20 +21,24 @@ use super::cluster::VM_IS_DOWN;
 use super::corosync::Corosync;
 use super::envelope::Envelope;
 use crate::base::problem::Problem;
-use crate::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Restart};
+use crate::model::CheckKind::{Ha, Inventory, Quorum, Restart};
 use crate::model::NoteResult::{Failed, NotExported, Unread};
+use crate::model::pacemaker::{
+    self as stored, CPU_ATTRIBUTE, Configuration, MAX_NAMES, MEMORY_ATTRIBUTES,
+};
 use crate::model::{
-    HostGroup, HostState, PlatformId, Power, Priority, QuorumRule, Scheduler, VmGroup, VmOverhead,
+    HostGroup, HostState, PlatformId, Power, QuorumRule, Scheduler, VmGroup, VmOverhead,
 };
 use crate::units::{CpuRatio, Memory};
+use fencing::Fencing;
+use graph::Graph;
 use resources::Primitive;
 use status::Status;
-use values::Values;
+use values::{Values, milliseconds};
 use xml::Element;
 
-/// Utilization attributes for memory in MiB. The agents set the first two.
-const MEMORY: [&str; 5] = ["hv_memory", "host_memory", "memory", "ram", "mem"];
-const CPU: &str = "cpu";
+/// Pacemaker's timeout for an operation that has none configured.
+const DEFAULT_TIMEOUT_MILLISECONDS: u32 = 20_000;
 
 /// Whether a text is XML with the root element `cib`.
 pub(super) fn detect(text: &str) -> bool {
@@ -51,6 +58,10 @@ pub(super) fn detect(text: &str) -> bool {
 struct Node<'a> {
     name: &'a str,
     id: &'a str,
+    /// Its name in the plan.
+    host: String,
+    is_online: bool,
+    /// Its transient and permanent attributes.
     attributes: Values<'a>,
     utilization: Values<'a>,
 }
@@ -61,23 +72,14 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
     let options = Values::new(cib.at("configuration/crm_config/cluster_property_set"));
     let name = Some(options.text("cluster-name")).filter(|name| !name.is_empty());
     let mut cluster = Collected::new(name.unwrap_or("Pacemaker"), PlatformId::KvmPacemaker);
-    let nodes = cib
-        .at("configuration/nodes/node")
-        .into_iter()
-        .map(|node| Node {
-            name: node.get("uname"),
-            id: node.get("id"),
-            attributes: Values::new(node.at("instance_attributes")),
-            utilization: Values::new(node.at("utilization")),
-        });
-    let nodes: Vec<Node<'_>> = nodes.collect();
+    let status = status::read(&cib);
+    let mut nodes = read_nodes(&cib, status.as_ref());
     let primitives = resources::primitives(&cib);
     let vms: Vec<&Primitive<'_>> = primitives
         .iter()
         .filter(|one| one.is_vm && one.is_single())
         .collect();
     let memory = memory_attribute(&nodes, &vms);
-    let status = status::read(&cib);
     if status.is_none() {
         cluster.note(
             Inventory,
@@ -85,20 +87,27 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
             "The CIB has no status section, so node states and current hosts are unknown.",
         );
     }
-    add_hosts(&mut cluster, &nodes, memory, status.as_ref())?;
-    add_vms(&mut cluster, &nodes, &vms, memory, status.as_ref());
+    add_hosts(&mut cluster, &mut nodes, memory)?;
+    set_policy(&mut cluster, &options, &vms);
+    add_vms(&mut cluster, &cib, &nodes, &vms, memory, status.as_ref());
     let status = status.unwrap_or_default();
-    let unhealthy = health::banned_hosts(&mut cluster, &options, &nodes, &status);
-    constraints::apply(
-        &mut cluster,
-        &cib,
-        &primitives,
-        &status,
-        &unhealthy,
-        options.flag("symmetric-cluster") == Some(false),
-    );
-    set_scheduler(&mut cluster, &options, &nodes, &primitives, memory);
-    set_ha(&mut cluster, &options, &primitives);
+    let mut configuration =
+        read_configuration(&mut cluster, &cib, &options, &nodes, &primitives, &status);
+    memory.clone_into(&mut configuration.memory_attribute);
+    if let Some(text) = envelope.and_then(|envelope| envelope.optional("corosync")) {
+        [
+            configuration.token_milliseconds,
+            configuration.consensus_milliseconds,
+        ] = Corosync::parse(text).timeouts();
+    }
+    if configuration.is_within_limits() {
+        cluster.plan.pacemaker = Some(Box::new(configuration));
+    } else {
+        let text = format!(
+            "The CIB has more than {MAX_NAMES} nodes or utilization attributes, so it is not simulated in full."
+        );
+        cluster.note(Restart, Unread, &text);
+    }
     set_quorum(&mut cluster, &cib, &options, &nodes, envelope)?;
     for primitive in primitives
         .iter()
@@ -126,10 +135,10 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
             );
         }
     }
-    let conditional = vms
+    let conditional = primitives
         .iter()
-        .filter(|vm| vm.meta.is_partial || vm.utilization.is_partial)
-        .map(|vm| vm.id);
+        .filter(|one| one.meta.is_partial || one.utilization.is_partial)
+        .map(|one| one.id);
     let of_nodes = nodes
         .iter()
         .filter(|node| node.attributes.is_partial || node.utilization.is_partial);
@@ -147,6 +156,60 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
     Ok(cluster)
 }
 
+fn read_nodes<'a>(cib: &'a Element, status: Option<&Status<'a>>) -> Vec<Node<'a>> {
+    let read = |node: &'a Element| {
+        let transient = status.and_then(|status| status.online.get(node.get("uname")));
+        Node {
+            name: node.get("uname"),
+            id: node.get("id"),
+            host: String::new(),
+            is_online: status.is_none() || transient.is_some(),
+            attributes: transient
+                .cloned()
+                .unwrap_or_default()
+                .or(&Values::new(node.at("instance_attributes"))),
+            utilization: Values::new(node.at("utilization")),
+        }
+    };
+    cib.at("configuration/nodes/node")
+        .into_iter()
+        .map(read)
+        .collect()
+}
+
+/// Reads the resources, constraints and fencing, and derives the VMs' owners, rules and priorities from them.
+fn read_configuration(
+    cluster: &mut Collected,
+    cib: &Element,
+    options: &Values<'_>,
+    nodes: &[Node<'_>],
+    primitives: &[Primitive<'_>],
+    status: &Status<'_>,
+) -> Configuration {
+    let mut configuration = Configuration::default();
+    let defaults = Values::new(cib.at("configuration/rsc_defaults/meta_attributes"));
+    configuration.stickiness = defaults.score("resource-stickiness").unwrap_or(0);
+    for node in nodes {
+        let mut stored = stored::Node::default();
+        (stored.name, stored.utilization) = (node.host.clone(), node.utilization.amounts());
+        configuration.nodes.push(stored);
+    }
+    let mut graph = Graph::new(cluster, cib, primitives, status);
+    let is_opt_in = options.flag("symmetric-cluster") == Some(false);
+    locations::apply_constraints(cluster, &mut graph, cib, nodes, is_opt_in);
+    let unhealthy = health::banned_hosts(cluster, options, nodes);
+    locations::apply_status(&mut graph, primitives, nodes, status, &unhealthy);
+    constraints::read(cluster, &graph, cib, &mut configuration);
+    owners::apply(cluster, &mut graph, &mut configuration);
+    Fencing::new(cib, options, nodes, primitives, &graph).apply(cluster, &mut configuration.nodes);
+    configuration.resources = graph.resources;
+    let levels = configuration.priority_levels();
+    for (resource, vm) in graph.vms {
+        cluster.plan.vms[vm].priority = levels[&configuration.resources[resource].priority];
+    }
+    configuration
+}
+
 /// Chooses the attribute that VMs have, preferring one that nodes have too.
 fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str {
     let on_nodes = |name: &&str| {
@@ -156,36 +219,28 @@ fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str 
     };
     let on_vms =
         |name: &&str| vms.is_empty() || vms.iter().any(|vm| vm.utilization.amount(name).is_some());
-    let mut names = MEMORY.into_iter().filter(on_vms);
+    let mut names = MEMORY_ATTRIBUTES.into_iter().filter(on_vms);
     names
         .clone()
         .find(on_nodes)
         .or(names.next())
-        .unwrap_or(MEMORY[0])
+        .unwrap_or(MEMORY_ATTRIBUTES[0])
 }
 
-fn add_hosts(
-    cluster: &mut Collected,
-    nodes: &[Node<'_>],
-    memory: &str,
-    status: Option<&Status<'_>>,
-) -> Result<(), Problem> {
+fn add_hosts(cluster: &mut Collected, nodes: &mut [Node<'_>], memory: &str) -> Result<(), Problem> {
     for node in nodes {
         let size = Memory::from_mib(node.utilization.amount(memory).unwrap_or(0).into());
-        let cores = node.utilization.amount(CPU);
+        let cores = node.utilization.amount(CPU_ATTRIBUTE);
         let mut host = HostGroup::new(node.name, size, cores.unwrap_or(0));
         // Utilization is what is left for resources.
         host.reserve = (size > Memory::ZERO).then_some(Memory::ZERO);
-        let transient = status.and_then(|status| status.online.get(node.name));
-        let is = |name: &str| {
-            node.attributes.is(name) || transient.is_some_and(|values| values.is(name))
-        };
-        if status.is_some() && transient.is_none() {
+        if !node.is_online {
             host.state = HostState::Offline;
-        } else if is("standby") || is("maintenance") {
+        } else if node.attributes.is("standby") || node.attributes.is("maintenance") {
             host.state = HostState::Maintenance;
         }
         cluster.add_host(node.name, host)?;
+        node.host = cluster.host_names([node.name]).concat();
     }
     // Memory from a table is physical, so the platform's reserve and overhead apply to it.
     if cluster
@@ -201,25 +256,16 @@ fn add_hosts(
 
 fn add_vms(
     cluster: &mut Collected,
+    cib: &Element,
     nodes: &[Node<'_>],
     vms: &[&Primitive<'_>],
     memory: &str,
     status: Option<&Status<'_>>,
 ) {
-    let priority = |vm: &Primitive<'_>| vm.meta.score("priority").unwrap_or(0);
-    let levels: Vec<i64> = vms
-        .iter()
-        .map(|vm| priority(vm))
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .collect();
-    if levels.len() > 3 {
-        cluster.note(
-            Restart,
-            NotExported,
-            "The VMs have more than three priorities, and only three are simulated.",
-        );
-    }
+    let defaults = Values::new(cib.at("configuration/op_defaults/meta_attributes"));
+    let timeout = milliseconds(defaults.text("timeout")).unwrap_or(DEFAULT_TIMEOUT_MILLISECONDS);
+    let enforces_utilization = cluster.plan.policy.scheduler != Some(Scheduler::PacemakerDefault);
+    let mut exhausted = BTreeSet::new();
     let unmanaged: BTreeSet<&str> = nodes
         .iter()
         .filter(|node| node.attributes.is("maintenance"))
@@ -230,26 +276,23 @@ fn add_vms(
         let mut vm = VmGroup::new(
             primitive.id,
             size,
-            primitive.utilization.amount(CPU).unwrap_or(0),
+            primitive.utilization.amount(CPU_ATTRIBUTE).unwrap_or(0),
         );
-        let own = priority(primitive);
-        vm.priority = match levels.as_slice() {
-            [_, .., highest] if own == *highest => Priority::High,
-            [lowest, _, _, ..] if own == *lowest => Priority::Low,
-            _ => Priority::Medium,
-        };
         vm.restarts_to_move = !primitive.meta.is("allow-migrate");
-        let host = status.and_then(|status| status.active.get(primitive.id).copied());
-        let is_managed =
-            primitive.meta.flag("is-managed") != Some(false) && !primitive.meta.is("maintenance");
-        let should_run = !primitive
-            .meta
-            .text("target-role")
-            .eq_ignore_ascii_case("stopped");
+        vm.migration_timeout_seconds = Some(primitive.migration_timeout.unwrap_or(timeout) / 1_000);
+        let active = status.map_or(&[][..], |status| status.active(primitive.id));
+        if active.len() > 1 {
+            const TWICE: &str = "These VMs are recorded as active on several nodes: {}. Collect the inventory again.";
+            cluster.flag((Ha, Unread, TWICE), primitive.id);
+        }
+        let host = active.last().copied();
+        let (is_managed, should_run) = (!primitive.is_unmanaged(), !primitive.is_disabled());
         if host.is_none() && (status.is_some() || !should_run) {
             vm.power = Power::Stopped;
             if should_run && is_managed {
                 cluster.flag(VM_IS_DOWN, primitive.id);
+                exhausted
+                    .extend(exceeded_attributes(primitive, nodes).filter(|_| enforces_utilization));
             }
         } else if !is_managed || host.is_some_and(|host| unmanaged.contains(host)) {
             cluster.flag(
@@ -263,115 +306,51 @@ fn add_vms(
         }
         cluster.add_vm(primitive.id, host.unwrap_or_default(), vm);
     }
+    if !exhausted.is_empty() {
+        let limits = Vec::from_iter(exhausted).join(" and ");
+        let text = format!(
+            "VMs are down because the placement strategy enforces utilization, and no node has more than {limits}. Raise that on the nodes, or set placement-strategy to default. Either starts the VMs at once."
+        );
+        cluster.note(Ha, Failed, &text);
+    }
 }
 
-fn set_scheduler(
-    cluster: &mut Collected,
-    options: &Values<'_>,
-    nodes: &[Node<'_>],
-    primitives: &[Primitive<'_>],
-    memory: &str,
-) {
-    let scheduler = match options.text("placement-strategy") {
+/// The attributes of which a VM needs more than any node has, each with the largest capacity: `hv_memory=0`.
+fn exceeded_attributes(vm: &Primitive<'_>, nodes: &[Node<'_>]) -> impl Iterator<Item = String> {
+    vm.utilization
+        .amounts()
+        .into_iter()
+        .filter_map(|(name, needed)| {
+            let largest = nodes
+                .iter()
+                .filter_map(|node| node.utilization.amount(&name))
+                .max()
+                .unwrap_or(0);
+            (needed > largest).then(|| format!("{name}={largest}"))
+        })
+}
+
+fn set_policy(cluster: &mut Collected, options: &Values<'_>, vms: &[&Primitive<'_>]) {
+    let scheduler = match options
+        .text("placement-strategy")
+        .to_ascii_lowercase()
+        .as_str()
+    {
         "balanced" => Scheduler::PacemakerBalanced,
         "utilization" => Scheduler::PacemakerUtilization,
         "minimal" => Scheduler::PacemakerMinimal,
         _ => Scheduler::PacemakerDefault,
     };
-    cluster.plan.policy.scheduler = Some(scheduler);
-    let counts_resources = matches!(
-        scheduler,
-        Scheduler::PacemakerDefault | Scheduler::PacemakerUtilization
-    );
-    for primitive in primitives {
-        if primitive.is_vm && primitive.meta.score("resource-stickiness").unwrap_or(0) <= 0 {
-            const NOT_STICKY: &str = "These VMs have no resource-stickiness, so Pacemaker may move them after any failure: {}.";
-            cluster.flag((Restart, NotExported, NOT_STICKY), primitive.id);
-        } else if !primitive.is_vm && primitive.is_single() && counts_resources {
-            const COUNTED: &str = "This placement strategy also counts resources that are not VMs, which is not simulated: {}.";
-            cluster.flag((Restart, NotExported, COUNTED), primitive.id);
-        }
-    }
-    if scheduler == Scheduler::PacemakerDefault {
-        return;
-    }
-    let mut used = BTreeSet::new();
-    for primitive in primitives {
-        for &name in primitive
-            .utilization
-            .pairs
-            .keys()
-            .filter(|name| primitive.utilization.amount(name).is_some())
-        {
-            // A second attribute for memory adds no limit if it equals the first on every VM and is as large on nodes.
-            let is_copy = primitive.utilization.amount(name)
-                == primitive.utilization.amount(memory)
-                && nodes
-                    .iter()
-                    .all(|node| node.utilization.amount(name) >= node.utilization.amount(memory));
-            if !primitive.is_vm {
-                cluster.flag(
-                    (
-                        Capacity,
-                        Unread,
-                        "The utilization of these other resources is not counted: {}.",
-                    ),
-                    primitive.id,
-                );
-            } else if name == CPU || !is_copy {
-                used.insert(name);
-            }
-        }
-    }
-    if used.remove(CPU) {
-        // Pacemaker does not overcommit any attribute.
-        cluster.plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
-        if scheduler == Scheduler::PacemakerBalanced {
-            cluster.note(
-                Restart,
-                NotExported,
-                "The strategy “balanced” also compares free CPUs, and only memory is simulated.",
-            );
-        }
-    }
-    for name in used {
-        cluster.flag(
-            (
-                Capacity,
-                Unread,
-                "Pacemaker also enforces these utilization attributes, which are not counted: {}.",
-            ),
-            name,
-        );
-    }
-}
-
-fn set_ha(cluster: &mut Collected, options: &Values<'_>, primitives: &[Primitive<'_>]) {
-    cluster.plan.policy.ha_enabled =
-        Some(!options.is("maintenance-mode") && !options.is("stop-all-resources"));
-    let is_enabled = |device: &Primitive<'_>| {
-        device.is_fence_device
-            && !device
-                .meta
-                .text("target-role")
-                .eq_ignore_ascii_case("stopped")
-    };
-    if options
-        .flag("fencing-enabled")
-        .or(options.flag("stonith-enabled"))
-        == Some(false)
+    let policy = &mut cluster.plan.policy;
+    policy.scheduler = Some(scheduler);
+    policy.ha_enabled = Some(!options.is("maintenance-mode") && !options.is("stop-all-resources"));
+    // These strategies do not overcommit any attribute.
+    if scheduler != Scheduler::PacemakerDefault
+        && vms
+            .iter()
+            .any(|vm| vm.utilization.amount(CPU_ATTRIBUTE).is_some())
     {
-        cluster.note(
-            Ha,
-            Unread,
-            "Fencing is disabled, so a VM can be started twice on the same disks. Enable fencing.",
-        );
-    } else if !options.is("have-watchdog") && !primitives.iter().any(is_enabled) {
-        cluster.note(
-            Ha,
-            Failed,
-            "The cluster has no fence device, so Pacemaker cannot recover a failed node's VMs.",
-        );
+        policy.vcpus_per_core = Some(CpuRatio::new(1));
     }
 }
 

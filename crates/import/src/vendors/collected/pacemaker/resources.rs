@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::values::Values;
+use super::values::{Values, milliseconds};
 use super::xml::Element;
 
 /// Bounds the work of inheriting attributes.
@@ -13,13 +13,27 @@ pub(super) struct Primitive<'a> {
     /// The top-level resource that contains it, which may be the primitive itself.
     pub(super) top: &'a Element,
     pub(super) template: &'a str,
+    pub(super) agent: &'a str,
     pub(super) is_vm: bool,
     pub(super) is_fence_device: bool,
     pub(super) meta: Values<'a>,
     pub(super) utilization: Values<'a>,
+    pub(super) parameters: Values<'a>,
+    /// The timeout of its `migrate_to` operation in milliseconds.
+    pub(super) migration_timeout: Option<u32>,
 }
 
 impl Primitive<'_> {
+    pub(super) fn is_disabled(&self) -> bool {
+        self.meta
+            .text("target-role")
+            .eq_ignore_ascii_case("stopped")
+    }
+
+    pub(super) fn is_unmanaged(&self) -> bool {
+        self.meta.flag("is-managed") == Some(false) || self.meta.is("maintenance")
+    }
+
     /// Whether it runs once, and not as a clone or in a bundle.
     pub(super) fn is_single(&self) -> bool {
         matches!(self.top.name.as_str(), "primitive" | "group")
@@ -39,6 +53,8 @@ pub(super) fn primitives(cib: &Element) -> Vec<Primitive<'_>> {
                 element,
                 meta,
                 utilization,
+                parameters: values(element, "instance_attributes"),
+                migration_timeout: migration_timeout(element),
             },
         )
     });
@@ -61,6 +77,16 @@ fn values<'a>(element: &'a Element, set: &'a str) -> Values<'a> {
     limited(Values::new(element.at(set)))
 }
 
+fn migration_timeout(element: &Element) -> Option<u32> {
+    let operation = element
+        .at("operations/op")
+        .into_iter()
+        .find(|one| one.get("name") == "migrate_to")?;
+    milliseconds(operation.get("timeout")).or(milliseconds(
+        values(operation, "meta_attributes").text("timeout"),
+    ))
+}
+
 fn limited(values: Values<'_>) -> Values<'_> {
     if values.pairs.len() > MAX_INHERITED_VALUES {
         Values {
@@ -76,6 +102,8 @@ struct Template<'a> {
     element: &'a Element,
     meta: Values<'a>,
     utilization: Values<'a>,
+    parameters: Values<'a>,
+    migration_timeout: Option<u32>,
 }
 
 struct Walk<'a> {
@@ -89,10 +117,14 @@ impl<'a> Walk<'a> {
         match element.name.as_str() {
             "primitive" => {
                 let mut utilization = values(element, "utilization");
+                let mut parameters = values(element, "instance_attributes");
+                let mut migration_timeout = migration_timeout(element);
                 let mut agent = element;
                 if let Some(template) = self.templates.get(element.get("template")) {
                     meta = meta.or(&template.meta);
                     utilization = utilization.or(&template.utilization);
+                    parameters = parameters.or(&template.parameters);
+                    migration_timeout = migration_timeout.or(template.migration_timeout);
                     agent = template.element;
                 }
                 self.found.push(Primitive {
@@ -101,6 +133,9 @@ impl<'a> Walk<'a> {
                     template: element.get("template"),
                     is_vm: matches!(agent.get("type"), "VirtualDomain" | "Xen"),
                     is_fence_device: agent.get("class") == "stonith",
+                    agent: agent.get("type"),
+                    parameters,
+                    migration_timeout,
                     meta: meta.or(inherited),
                     utilization,
                 });

@@ -1,20 +1,18 @@
-//! Name-value sets, booleans and scores of the CIB.
+//! Name-value sets, booleans, scores and durations of the CIB.
 
 use std::collections::BTreeMap;
 
 use super::xml::Element;
+use crate::model::pacemaker::INFINITY;
 
-/// Pacemaker's `INFINITY`.
-pub(super) const INFINITY: i64 = 1_000_000;
-
-pub(super) fn score(text: &str) -> Option<i64> {
+pub(super) fn score(text: &str) -> Option<i32> {
     match text.trim() {
         "INFINITY" | "+INFINITY" => Some(INFINITY),
         "-INFINITY" => Some(-INFINITY),
         number => number
             .parse::<i64>()
             .ok()
-            .map(|number| number.clamp(-INFINITY, INFINITY)),
+            .map(|number| number.clamp((-INFINITY).into(), INFINITY.into()) as i32),
     }
 }
 
@@ -22,6 +20,32 @@ pub(super) fn is_true(text: &str) -> bool {
     ["true", "on", "yes", "y", "1"]
         .iter()
         .any(|word| text.eq_ignore_ascii_case(word))
+}
+
+/// Whether a boolean is specified and false.
+pub(super) fn is_false(text: &str) -> bool {
+    !text.is_empty() && !is_true(text)
+}
+
+pub(super) fn is_promoted_role(role: &str) -> bool {
+    role.eq_ignore_ascii_case("promoted") || role.eq_ignore_ascii_case("master")
+}
+
+/// Reads a duration such as `90`, `90s` or `2min`.
+pub(super) fn milliseconds(text: &str) -> Option<u32> {
+    let text = text.trim();
+    let (number, unit) = text.split_at(
+        text.find(|next: char| !next.is_ascii_digit())
+            .unwrap_or(text.len()),
+    );
+    let factor = match unit.trim().to_ascii_lowercase().as_str() {
+        "ms" | "msec" => 1,
+        "" | "s" | "sec" => 1_000,
+        "m" | "min" => 60_000,
+        "h" | "hr" => 3_600_000,
+        _ => return None,
+    };
+    Some(number.parse::<u32>().ok()?.saturating_mul(factor))
 }
 
 /// The values of some name-value sets.
@@ -82,8 +106,16 @@ impl<'a> Values<'a> {
         self.flag(name) == Some(true)
     }
 
-    pub(super) fn score(&self, name: &str) -> Option<i64> {
+    pub(super) fn score(&self, name: &str) -> Option<i32> {
         score(self.text(name))
+    }
+
+    /// All amounts that are greater than zero.
+    pub(super) fn amounts(&self) -> BTreeMap<String, u32> {
+        let names = self.pairs.keys();
+        names
+            .filter_map(|name| Some(((*name).to_owned(), self.amount(name)?)))
+            .collect()
     }
 
     /// A utilization that is greater than zero.

@@ -14,7 +14,9 @@ const MAX_ATTRIBUTES: usize = 64;
 /// The attributes that the reader uses. Others are not stored.
 const KEPT: &str = "id id-ref name value uname type class template score node rsc with-rsc rsc-pattern attribute \
                     operation call-id rc-code op-status in_ccm crmd join remote_node have-quorum node-attribute \
-                    sequential first then kind resource-discovery";
+                    sequential first then kind resource-discovery timeout migrate_target role rsc-role with-rsc-role \
+                    first-action then-action action symmetrical influence require-all ordering boolean-op \
+                    score-attribute value-source target target-pattern target-attribute target-value devices index";
 
 #[derive(Default)]
 pub(super) struct Element {

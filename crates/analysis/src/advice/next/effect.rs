@@ -1,0 +1,55 @@
+//! What the cluster manager does as soon as an action is applied, with all hosts up.
+
+use super::action::Action;
+use super::fix::Fix;
+use super::step::Step;
+use crate::migration::timeout;
+use crate::scheduler::Prediction;
+
+impl Action {
+    /// The VMs that the cluster manager then moves, restarts or stops by itself. `None`: the plan does not show it.
+    pub fn immediate_effect(&self) -> Option<Prediction> {
+        let answers = &self.then.answers;
+        answers
+            .simulator
+            .immediate_effect(&answers.cluster, &answers.placement)
+    }
+
+    /// Whether it widens the owners of a VM that are limited by another resource, which is no rule to remove.
+    pub(super) fn ignores_dependency(&self) -> bool {
+        let Some(configuration) = self.plan.pacemaker_configuration() else {
+            return false;
+        };
+        let mut limited = configuration
+            .vms()
+            .filter(|vm| !vm.indirect_bans.is_empty());
+        self.steps.iter().any(|step| matches!(step, Step::Lift(_)))
+            && limited.any(|resource| {
+                self.plan
+                    .vms
+                    .iter()
+                    .any(|vm| vm.name == resource.name && vm.possible_owners.is_empty())
+            })
+    }
+
+    /// Whether the cluster manager would interrupt a VM, overcommit a host, or undo the action's placement.
+    pub(super) fn is_harmful(&self) -> bool {
+        let Some(effect) = self.immediate_effect() else {
+            return false;
+        };
+        let answers = &self.then.answers;
+        let needs_placement = self.steps.iter().any(|step| matches!(step, Step::Move(_)))
+            || self
+                .fixes
+                .iter()
+                .any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+        let overruns = timeout::overruns(&self.plan, &answers.migration);
+        let mut moved = effect
+            .displaced
+            .iter()
+            .map(|(vm, _)| answers.cluster.vms[*vm].group);
+        !effect.succeeds()
+            || !effect.rebooted.is_empty()
+            || moved.any(|group| needs_placement || overruns.iter().any(|one| one.group == group))
+    }
+}

@@ -1,0 +1,171 @@
+//! What follows from an assignment: resources that cannot start, and running ones that restart.
+
+use super::cib::{Cib, Control, Instances};
+use super::imported::Order;
+use super::transition::Transition;
+use crate::cluster::{HostIndex, VmIndex};
+use crate::model::pacemaker::INFINITY;
+use crate::scheduler::layout::Layout;
+use crate::scheduler::prediction::Prediction;
+
+/// The result of a transition, by resource.
+pub(super) struct Outcome {
+    /// The node of each primitive. `None`: it does not run.
+    pub(super) hosts: Vec<Option<HostIndex>>,
+    pub(super) instances: Vec<Instances>,
+    /// The primitives in the order of their assignment.
+    pub(super) sequence: Vec<usize>,
+    /// Whether each primitive starts, as opposed to staying or migrating live. Empty without an import.
+    starts: Vec<bool>,
+}
+
+impl Outcome {
+    pub(super) fn new(cib: &Cib) -> Outcome {
+        Outcome {
+            hosts: vec![None; cib.resources.len()],
+            instances: vec![Instances::default(); cib.instances.len()],
+            sequence: Vec::with_capacity(cib.resources.len()),
+            starts: Vec::new(),
+        }
+    }
+
+    pub(super) fn prediction(
+        &self,
+        layout: &Layout,
+        cib: &Cib,
+        failed: &[HostIndex],
+    ) -> Prediction {
+        let (mut decisions, mut rebooted, mut waits) = (Vec::new(), Vec::new(), Vec::new());
+        for resource in &self.sequence {
+            let Some(vm) = cib.resources[*resource]
+                .vm
+                .filter(|vm| layout.is_managed(*vm))
+            else {
+                continue;
+            };
+            let (home, host) = (layout.host_of(vm), self.hosts[*resource]);
+            if host != home {
+                decisions.push((vm, host));
+            }
+            if let Some(host) = host.filter(|_| self.starts.get(*resource) == Some(&true)) {
+                if home.is_some_and(|home| !failed.contains(&home)) {
+                    rebooted.push((vm, host));
+                }
+                waits.extend(
+                    self.predecessors(cib, *resource)
+                        .into_iter()
+                        .map(|first| (vm, first)),
+                );
+            }
+        }
+        Prediction {
+            rebooted,
+            waits,
+            ..Prediction::new(layout, failed, decisions)
+        }
+    }
+
+    /// The VMs whose start a resource waits for, directly or through other kinds of resources.
+    fn predecessors(&self, cib: &Cib, resource: usize) -> Vec<VmIndex> {
+        let (mut vms, mut found, mut next) = (Vec::new(), vec![resource], 0);
+        while let Some(&then) = found.get(next) {
+            next += 1;
+            let orders = cib.imported.iter().flat_map(|all| &all.orders);
+            for order in orders.filter(|order| order.then == then && self.starts[order.first]) {
+                match cib.resources[order.first].vm {
+                    Some(vm) => vms.push(vm),
+                    None if !found.contains(&order.first) => found.push(order.first),
+                    None => {}
+                }
+            }
+        }
+        vms
+    }
+
+    fn nodes(&self, cib: &Cib, resource: usize, is_promoted: bool) -> &[HostIndex] {
+        if cib.is_clone(resource) {
+            self.instances[resource].in_role(is_promoted)
+        } else {
+            self.hosts[cib.last_member(resource)].as_slice()
+        }
+    }
+
+    /// Returns whether the resource was running.
+    fn stop(&mut self, resource: usize) -> bool {
+        let instances = self.instances.get_mut(resource).map(std::mem::take);
+        self.hosts[resource].take().is_some()
+            || instances.is_some_and(|all| !all.running.is_empty())
+    }
+}
+
+impl Transition<'_> {
+    /// Propagates stops and restarts along the mandatory constraints until nothing changes.
+    pub(super) fn apply_orders(&mut self, failed: &[HostIndex]) -> Option<()> {
+        let cib = self.cib;
+        let Some(imported) = cib.imported else {
+            return Some(());
+        };
+        let is_unfenced = |host: &HostIndex| {
+            let peers = &imported.fenced_by[*host];
+            !peers.is_empty() && !peers.iter().any(|peer| self.rooms.is_open(*peer))
+        };
+        // No resource that requires fencing starts while a node is unclean.
+        let is_blocked = failed.iter().any(is_unfenced);
+        for resource in 0..cib.resources.len() {
+            let (home, host) = (cib.home(resource), self.outcome.hosts[resource]);
+            let migrates = home.is_some_and(|home| !failed.contains(&home))
+                && cib.entry(resource).is_none_or(|entry| entry.can_migrate);
+            let starts = host.is_some() && host != home && !migrates;
+            self.outcome.starts.push(starts);
+            if starts && is_blocked {
+                self.outcome.stop(resource);
+            }
+        }
+        let mut is_changed = true;
+        while std::mem::take(&mut is_changed) {
+            self.budget
+                .spend(imported.orders.len() + imported.colocations.len())?;
+            for order in imported.orders.iter().filter(|order| !order.is_optional) {
+                is_changed |= self.apply_order(order);
+            }
+            for with in imported
+                .colocations
+                .iter()
+                .filter(|with| with.score == INFINITY)
+            {
+                let dependent = cib.first_member(with.dependent);
+                if self
+                    .outcome
+                    .nodes(cib, with.primary, with.is_with_promoted)
+                    .is_empty()
+                    && cib.resources[dependent].control == Control::Managed
+                {
+                    is_changed |= self.outcome.stop(dependent);
+                }
+            }
+        }
+        Some(())
+    }
+
+    /// Returns whether the order changes the outcome.
+    fn apply_order(&mut self, order: &Order) -> bool {
+        let (cib, outcome) = (self.cib, &mut self.outcome);
+        let host = outcome.hosts[order.then];
+        let stays = host.is_some() && host == cib.home(order.then) && !outcome.starts[order.then];
+        if (order.is_asymmetrical && stays) || cib.resources[order.then].control != Control::Managed
+        {
+            return false;
+        }
+        let nodes = outcome.nodes(cib, order.first, order.is_after_promotion);
+        if nodes.is_empty() {
+            return outcome.stop(order.then);
+        }
+        let first_starts = if cib.is_clone(order.first) {
+            let before = cib.instances[order.first].in_role(order.is_after_promotion);
+            host.is_some_and(|host| nodes.contains(&host) && !before.contains(&host))
+        } else {
+            outcome.starts[order.first]
+        };
+        first_starts && !std::mem::replace(&mut outcome.starts[order.then], true)
+    }
+}

@@ -1,0 +1,68 @@
+//! Derives colocation constraints from the rules of a plan, which do not specify their direction.
+
+use super::cib::Colocation;
+use crate::cluster::{Cluster, VmIndex};
+use crate::model::FailureUnit;
+use crate::model::pacemaker::INFINITY;
+
+/// The score that stands in for a soft anti-affinity rule, whose real score a plan does not contain.
+const SOFT_SCORE: i32 = -1_000;
+
+/// The resources of one rule, in the order of the plan.
+#[derive(Clone)]
+pub(super) struct ColocationSet {
+    pub(super) members: Vec<usize>,
+    score: i32,
+    by: FailureUnit,
+}
+
+impl ColocationSet {
+    /// The constraints of a resource set: a chain for affinity, and all pairs for anti-affinity.
+    pub(super) fn colocations(&self, is_reversed: bool) -> impl Iterator<Item = Colocation> {
+        let count = self.members.len();
+        let member = move |at: usize| self.members[if is_reversed { count - 1 - at } else { at }];
+        (1..count).flat_map(move |at| {
+            let first = if self.score > 0 { at - 1 } else { 0 };
+            (first..at).map(move |earlier| Colocation {
+                by: self.by,
+                ..Colocation::new(member(at), member(earlier), self.score)
+            })
+        })
+    }
+}
+
+/// The rules among the selected VMs, and whether they only approximate the plan. `positions` has each VM's resource.
+pub(super) fn colocation_sets(
+    cluster: &Cluster,
+    positions: &[Option<usize>],
+    is_selected: impl Fn(VmIndex) -> bool,
+) -> (Vec<ColocationSet>, bool) {
+    let mut apart: Vec<Vec<VmIndex>> = vec![Vec::new(); cluster.exclusion_groups.len()];
+    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        for group in vm.claim.exclusions.iter().filter(|_| vm.unit.is_some()) {
+            apart[*group as usize].push(index);
+        }
+    }
+    let anti_affinity = apart.iter().zip(0_u32..).map(|(vms, group)| {
+        let is_hard = cluster.is_hard(group);
+        let score = if is_hard { -INFINITY } else { SOFT_SCORE };
+        (vms, score, cluster.exclusion_groups[group as usize].by)
+    });
+    let units = cluster.units.iter();
+    let affinity = units.map(|unit| (&unit.vms, INFINITY, FailureUnit::Host));
+    let mut sets = Vec::new();
+    let mut is_approximate = !cluster.soft_affinity.is_empty() || !cluster.apart.is_empty();
+    for (vms, score, by) in anti_affinity
+        .chain(affinity)
+        .filter(|rule| rule.0.len() > 1)
+    {
+        let selected = vms.iter().filter(|vm| is_selected(**vm));
+        let members: Vec<usize> = selected.clone().filter_map(|vm| positions[*vm]).collect();
+        is_approximate |= !members.is_empty() && members.len() < selected.count();
+        if members.len() > 1 {
+            is_approximate |= score == SOFT_SCORE;
+            sets.push(ColocationSet { members, score, by });
+        }
+    }
+    (sets, is_approximate)
+}

@@ -1,0 +1,171 @@
+//! The resources that the plan stores, and the ids by which constraints refer to them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::super::Collected;
+use super::resources::Primitive;
+use super::status::Status;
+use super::values::Values;
+use super::xml::Element;
+use crate::model::pacemaker::{Resource, ResourceKind};
+use crate::model::{CheckKind, NoteResult};
+
+#[derive(Default)]
+pub(super) struct Graph<'a> {
+    pub(super) resources: Vec<Resource>,
+    /// The members of each group.
+    pub(super) members: BTreeMap<usize, Vec<usize>>,
+    /// The index in the plan of each resource that is a VM.
+    pub(super) vms: BTreeMap<usize, usize>,
+    /// The resources that an id stands for. Everything inside a clone stands for the clone.
+    ids: BTreeMap<&'a str, Vec<usize>>,
+}
+
+impl<'a> Graph<'a> {
+    pub(super) fn new(
+        cluster: &mut Collected,
+        cib: &'a Element,
+        primitives: &[Primitive<'a>],
+        status: &Status<'_>,
+    ) -> Graph<'a> {
+        let defaults = Values::new(cib.at("configuration/rsc_defaults/meta_attributes"));
+        let mut graph = Graph::default();
+        for inside in primitives.chunk_by(|one, other| std::ptr::eq(one.top, other.top)) {
+            let top = inside[0].top;
+            let meta = Values::new(top.at("meta_attributes")).or(&defaults);
+            let is_modeled = match top.name.as_str() {
+                "bundle" => false,
+                "clone" | "master" => {
+                    graph.add_clone(cluster, inside, &meta, status);
+                    meta.amount("clone-node-max").unwrap_or(1) == 1
+                        && meta.amount("clone-min").unwrap_or(1) == 1
+                }
+                _ => {
+                    graph.add_singles(cluster, inside, &meta, status);
+                    meta.flag("collocated") != Some(false) && meta.flag("ordered") != Some(false)
+                }
+            };
+            if !is_modeled {
+                const OPTIONS: &str = "These bundles, or the options of these clones or groups, are not simulated: {}. Confirm the failover with crm_simulate.";
+                cluster.flag(
+                    (CheckKind::Restart, NoteResult::Unread, OPTIONS),
+                    top.get("id"),
+                );
+            }
+        }
+        for primitive in primitives.iter().filter(|one| !one.template.is_empty()) {
+            let own = graph.find(primitive.id).first().copied();
+            graph.ids.entry(primitive.template).or_default().extend(own);
+        }
+        for tag in cib.at("configuration/tags/tag") {
+            let tagged = tag
+                .all("obj_ref")
+                .filter_map(|one| graph.find(one.get("id")).first().copied());
+            graph.ids.insert(tag.get("id"), tagged.collect());
+        }
+        let resources = graph.resources.iter().map(|one| one.name.clone());
+        for ((_, position), rank) in resources
+            .zip(0..)
+            .collect::<BTreeSet<(String, usize)>>()
+            .into_iter()
+            .zip(0..)
+        {
+            graph.resources[position].rank = rank;
+        }
+        graph
+    }
+
+    pub(super) fn find(&self, id: &str) -> &[usize] {
+        self.ids.get(id).map_or(&[], Vec::as_slice)
+    }
+
+    /// The members of a group, or any other resource itself.
+    pub(super) fn parts(&self, resource: usize) -> Vec<usize> {
+        self.members
+            .get(&resource)
+            .cloned()
+            .unwrap_or_else(|| vec![resource])
+    }
+
+    /// The VMs that a resource is or contains, by their index in the plan.
+    pub(super) fn vms_in(&self, resource: usize) -> impl Iterator<Item = usize> {
+        self.parts(resource)
+            .into_iter()
+            .filter_map(|part| self.vms.get(&part).copied())
+    }
+
+    pub(super) fn is_clone(&self, resource: usize) -> bool {
+        self.resources[resource].kind == ResourceKind::Clone
+    }
+
+    fn add(&mut self, id: &'a str, kind: ResourceKind, meta: &Values<'_>) -> usize {
+        let mut resource = Resource::default();
+        (resource.name, resource.kind) = (id.to_owned(), kind);
+        resource.priority = meta.score("priority").unwrap_or(0);
+        self.ids.insert(id, vec![self.resources.len()]);
+        self.resources.push(resource);
+        self.resources.len() - 1
+    }
+
+    /// Adds a primitive, or a group and its members.
+    fn add_singles(
+        &mut self,
+        cluster: &Collected,
+        inside: &[Primitive<'a>],
+        meta: &Values<'_>,
+        status: &Status<'_>,
+    ) {
+        let top = inside[0].top;
+        let group =
+            (top.name == "group").then(|| self.add(top.get("id"), ResourceKind::Group, meta));
+        for primitive in inside {
+            let position = self.add(primitive.id, ResourceKind::Primitive, &primitive.meta);
+            let resource = &mut self.resources[position];
+            if let Some(vm) = cluster.vm(primitive.id) {
+                resource.kind = ResourceKind::Vm;
+                self.vms.insert(position, vm);
+            }
+            if let Some(group) = group {
+                resource.group = Some(top.get("id").to_owned());
+                self.members.entry(group).or_default().push(position);
+            }
+            resource.stickiness = primitive.meta.score("resource-stickiness").unwrap_or(0);
+            resource.noncritical = primitive.meta.flag("critical") == Some(false);
+            (resource.disabled, resource.unmanaged) =
+                (primitive.is_disabled(), primitive.is_unmanaged());
+            resource.hosts = cluster.host_names(status.active(primitive.id));
+            resource.utilization = primitive.utilization.amounts();
+        }
+    }
+
+    fn add_clone(
+        &mut self,
+        cluster: &Collected,
+        inside: &[Primitive<'a>],
+        meta: &Values<'_>,
+        status: &Status<'_>,
+    ) {
+        let top = inside[0].top;
+        let position = self.add(top.get("id"), ResourceKind::Clone, meta);
+        let ids = top.all("group").map(|group| group.get("id"));
+        self.ids.extend(
+            ids.chain(inside.iter().map(|one| one.id))
+                .map(|id| (id, vec![position])),
+        );
+        let clone = &mut self.resources[position];
+        clone.disabled = inside.iter().any(Primitive::is_disabled);
+        clone.unmanaged = inside.iter().any(Primitive::is_unmanaged);
+        clone.hosts = cluster.host_names(status.active(inside[0].id));
+        clone.primitives = Some(inside.len() as u32).filter(|count| *count > 1);
+        clone.clone_max = meta.text("clone-max").parse().ok();
+        for (name, amount) in inside.iter().flat_map(|one| one.utilization.amounts()) {
+            let sum = clone.utilization.entry(name).or_default();
+            *sum = sum.saturating_add(amount);
+        }
+        if top.name == "master" || meta.is("promotable") {
+            let count = |name: &str| meta.text(name).parse().ok();
+            clone.promoted_max = count("promoted-max").or(count("master-max")).unwrap_or(1);
+            clone.promoted_hosts = cluster.host_names(status.promoted(inside[0].id));
+        }
+    }
+}

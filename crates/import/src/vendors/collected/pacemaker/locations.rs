@@ -1,0 +1,221 @@
+//! Calculates each resource's node scores from location constraints, node health and failures.
+//!
+//! Sources: “Resource Constraints” and “Rules” in Pacemaker Explained.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::super::Collected;
+use super::super::cluster::UNREAD_RULE;
+use super::Node;
+use super::graph::Graph;
+use super::resources::Primitive;
+use super::status::Status;
+use super::values::{is_promoted_role, score};
+use super::xml::Element;
+use crate::model::pacemaker::{INFINITY, ResourceKind, add_scores};
+
+/// The most pairs of a constraint and a resource that are read.
+const MAX_APPLICATIONS: usize = 200_000;
+
+/// A score that a constraint gives to a host.
+struct Location<'a> {
+    host: &'a str,
+    score: i32,
+    is_for_promotion: bool,
+}
+
+fn add(scores: &mut BTreeMap<String, i32>, host: &str, score: i32) {
+    let sum = scores.entry(host.to_owned()).or_default();
+    *sum = add_scores(*sum, score);
+}
+
+/// In an opt-in cluster, a resource runs only on nodes that a constraint names.
+pub(super) fn apply_constraints(
+    cluster: &mut Collected,
+    graph: &mut Graph<'_>,
+    cib: &Element,
+    nodes: &[Node<'_>],
+    is_opt_in: bool,
+) {
+    // A resource with exclusive discovery runs only on the nodes of such constraints.
+    let mut exclusive: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
+    let mut applications = 0;
+    for constraint in cib.at("configuration/constraints/rsc_location") {
+        let in_sets = constraint.at("resource_set/resource_ref").into_iter();
+        let ids = in_sets
+            .map(|one| one.get("id"))
+            .chain([constraint.get("rsc")]);
+        let resources = ids
+            .flat_map(|id| graph.find(id))
+            .flat_map(|one| graph.parts(*one).into_iter().enumerate());
+        let parts: Vec<(usize, usize)> = resources.take(MAX_APPLICATIONS - applications).collect();
+        applications += parts.len();
+        let Some(locations) =
+            locations(constraint, nodes).filter(|_| applications < MAX_APPLICATIONS)
+        else {
+            cluster.flag(UNREAD_RULE, constraint.get("id"));
+            continue;
+        };
+        for (position, part) in parts {
+            let resource = &mut graph.resources[part];
+            for location in &locations {
+                if location.is_for_promotion {
+                    add(
+                        &mut resource.promotion_scores,
+                        location.host,
+                        location.score,
+                    );
+                    continue;
+                }
+                // A group's score goes to its first member, which the others follow.
+                add(
+                    &mut resource.scores,
+                    location.host,
+                    if position == 0 { location.score } else { 0 },
+                );
+                if constraint.get("resource-discovery") == "exclusive" {
+                    exclusive.entry(part).or_default().insert(location.host);
+                }
+            }
+        }
+    }
+    let resources = graph.resources.iter_mut().enumerate();
+    for (position, resource) in resources.filter(|(_, one)| one.kind != ResourceKind::Group) {
+        for node in nodes {
+            let is_excluded = exclusive
+                .get(&position)
+                .is_some_and(|hosts| !hosts.contains(node.host.as_str()));
+            if is_excluded || (is_opt_in && !resource.scores.contains_key(&node.host)) {
+                add(&mut resource.scores, &node.host, -INFINITY);
+            }
+        }
+        resource.scores.retain(|_, score| *score != 0);
+    }
+}
+
+/// Bans the nodes that are unhealthy or on which a resource has failed, and adds the promotion scores.
+pub(super) fn apply_status(
+    graph: &mut Graph<'_>,
+    primitives: &[Primitive<'_>],
+    nodes: &[Node<'_>],
+    status: &Status<'_>,
+    unhealthy: &[String],
+) {
+    for primitive in primitives {
+        let Some(&position) = graph.find(primitive.id).first() else {
+            continue;
+        };
+        let resource = &mut graph.resources[position];
+        for node in nodes {
+            let is_unhealthy =
+                unhealthy.contains(&node.host) && !primitive.meta.is("allow-unhealthy-nodes");
+            if is_unhealthy
+                || status.has_hard_error(primitive.id, node.name)
+                || has_reached_threshold(primitive, node)
+            {
+                add(&mut resource.scores, &node.host, -INFINITY);
+            }
+            if resource.promoted_max > 0 {
+                let own = node.attributes.score(&format!("master-{}", primitive.id));
+                add(
+                    &mut resource.promotion_scores,
+                    &node.host,
+                    own.unwrap_or(-1),
+                );
+            }
+        }
+    }
+}
+
+fn has_reached_threshold(primitive: &Primitive<'_>, node: &Node<'_>) -> bool {
+    let threshold = primitive
+        .meta
+        .score("migration-threshold")
+        .unwrap_or(INFINITY);
+    let prefix = format!("fail-count-{}", primitive.id);
+    let counts = node.attributes.pairs.range::<&str, _>(prefix.as_str()..);
+    let counts = counts.map_while(|(name, count)| Some((name.strip_prefix(&prefix)?, count)));
+    let own = counts.filter(|(rest, _)| rest.is_empty() || rest.starts_with(['#', ':']));
+    threshold > 0
+        && own
+            .filter_map(|(_, count)| score(count))
+            .fold(0, add_scores)
+            >= threshold
+}
+
+/// `None`: the constraint uses a pattern, a date or something else that is not read.
+fn locations<'a>(constraint: &Element, nodes: &'a [Node<'_>]) -> Option<Vec<Location<'a>>> {
+    if !constraint.get("rsc-pattern").is_empty() || constraint.all("lifetime").next().is_some() {
+        return None;
+    }
+    let has_role = |element: &Element| is_promoted_role(element.get("role"));
+    let mut found = Vec::new();
+    for node in nodes {
+        let mut push = |score: i32, source: &Element| {
+            found.push(Location {
+                host: &node.host,
+                score,
+                is_for_promotion: has_role(source) || constraint.all("resource_set").any(has_role),
+            });
+        };
+        if constraint.get("node").eq_ignore_ascii_case(node.name) {
+            push(score(constraint.get("score"))?, constraint);
+        }
+        for rule in constraint.all("rule") {
+            match (is_satisfied(rule, node)?, rule.get("score-attribute")) {
+                (false, _) => {}
+                (true, "") => push(score(rule.get("score"))?, rule),
+                (true, name) => push(node.attributes.score(name).unwrap_or(-INFINITY), rule),
+            }
+        }
+    }
+    Some(found)
+}
+
+/// Evaluates a rule or one of its conditions with a node's present attributes.
+fn is_satisfied(condition: &Element, node: &Node<'_>) -> Option<bool> {
+    if condition.name == "rule" && condition.get("id-ref").is_empty() {
+        let each = condition
+            .children
+            .iter()
+            .map(|child| is_satisfied(child, node));
+        let each: Vec<bool> = each.collect::<Option<_>>()?;
+        return Some(if condition.get("boolean-op") == "or" {
+            each.contains(&true)
+        } else {
+            !each.contains(&false)
+        });
+    }
+    if condition.name != "expression" || !matches!(condition.get("value-source"), "" | "literal") {
+        return None;
+    }
+    let actual = match condition.get("attribute") {
+        "#uname" => Some(node.name),
+        "#id" => Some(node.id),
+        "#kind" => Some("cluster"),
+        name if name.starts_with('#') && !name.starts_with("#health") => return None,
+        name => node.attributes.pairs.get(name).copied(),
+    };
+    let (operation, expected) = (condition.get("operation"), condition.get("value"));
+    let actual = match (operation, actual) {
+        (_, None) => return Some(matches!(operation, "not_defined" | "ne")),
+        ("defined" | "not_defined", _) => return Some(operation == "defined"),
+        (_, Some(actual)) => actual,
+    };
+    let order = match (condition.get("type"), operation) {
+        ("string", _) | ("", "eq" | "ne") => actual
+            .to_ascii_lowercase()
+            .cmp(&expected.to_ascii_lowercase()),
+        ("" | "integer" | "number", _) => actual.parse::<i64>().ok()?.cmp(&expected.parse().ok()?),
+        _ => return None,
+    };
+    match operation {
+        "eq" => Some(order.is_eq()),
+        "ne" => Some(order.is_ne()),
+        "lt" => Some(order.is_lt()),
+        "lte" => Some(order.is_le()),
+        "gt" => Some(order.is_gt()),
+        "gte" => Some(order.is_ge()),
+        _ => None,
+    }
+}

@@ -1,0 +1,120 @@
+//! A cluster that exists as a CIB, and that Pacemaker's own tools change.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+#[derive(Clone)]
+pub struct Real<'a> {
+    directory: &'a Path,
+    pub xml: String,
+    /// The node of each VM that runs.
+    pub hosts: BTreeMap<String, String>,
+    /// The VMs that were stopped or restarted, and those that migrated live.
+    pub interrupted: BTreeSet<String>,
+    pub migrated: BTreeSet<String>,
+}
+
+impl<'a> Real<'a> {
+    pub fn start(directory: &'a Path, xml: &str) -> Real<'a> {
+        let mut real = Real {
+            directory,
+            xml: xml.to_owned(),
+            hosts: BTreeMap::new(),
+            interrupted: BTreeSet::new(),
+            migrated: BTreeSet::new(),
+        };
+        real.transition(&[]);
+        // The schema has been checked once, which takes most of the time of a run.
+        real.xml = real.xml.replace("pacemaker-3.7", "none");
+        real.settle();
+        real.remove_temporary_constraints();
+        real.interrupted.clear();
+        real.migrated.clear();
+        real
+    }
+
+    /// Runs a program on the CIB, and returns its output.
+    pub fn run(&mut self, program: &str, arguments: &[&str]) -> String {
+        let file = self.directory.join("cib.xml");
+        fs::write(&file, &self.xml).unwrap();
+        let output = Command::new(program)
+            .args(arguments)
+            .current_dir(self.directory)
+            .env("PATH", std::env::var("PATH").unwrap() + ":/usr/sbin")
+            .env("CIB_file", &file)
+            .env("CIB_shadow_dir", self.directory)
+            .env("HEADROOM_COROSYNC_CONF", "corosync.conf")
+            .output()
+            .unwrap();
+        assert!(
+            output.status.success(),
+            "{program} {arguments:?}: {}",
+            String::from_utf8_lossy(&output.stderr)
+        );
+        self.xml = fs::read_to_string(file).unwrap();
+        String::from_utf8(output.stdout).unwrap()
+    }
+
+    /// Runs the scheduler once after these events, and returns whether it acted.
+    pub fn transition(&mut self, events: &[&str]) -> bool {
+        let output = self.run(
+            "crm_simulate",
+            &[&["--xml-file", "cib.xml", "--in-place"], events].concat(),
+        );
+        // The status after the transition comes last, and replaces the one before it.
+        for line in output.lines() {
+            let words: Vec<&str> = line.split_whitespace().skip(1).collect();
+            match words[..] {
+                [vm, _, "Started", host, ..] if vm.starts_with("vm") => {
+                    drop(self.hosts.insert(vm.to_owned(), host.to_owned()))
+                }
+                [vm, ..] if vm.starts_with("vm") => drop(self.hosts.remove(vm)),
+                ["Stop" | "Move" | "Restart", vm, ..] if vm.starts_with("vm") => {
+                    self.interrupted.extend([vm.to_owned()])
+                }
+                ["Migrate", vm, ..] => self.migrated.extend([vm.to_owned()]),
+                _ => {}
+            }
+        }
+        output.contains("Resource action:")
+    }
+
+    /// Returns whether the cluster becomes idle.
+    pub fn settle(&mut self) -> bool {
+        (0..5).any(|_| !self.transition(&[]))
+    }
+
+    pub fn create(&mut self, section: &str, xml: &str) {
+        let end = format!("</{section}>");
+        self.xml = self
+            .xml
+            .replace(&format!("<{section}/>"), &format!("<{section}>{end}"));
+        self.xml = self.xml.replace(&end, &format!("{xml}\n{end}"));
+    }
+
+    pub fn remove_temporary_constraints(&mut self) {
+        let lines = self.xml.split_inclusive('\n');
+        self.xml = lines
+            .filter(|line| !line.contains(r#"id="temporary"#))
+            .collect();
+        self.settle();
+    }
+
+    /// The link that the collector prints.
+    pub fn collect(&mut self, nodes: usize) -> String {
+        let list: String = (1..=nodes)
+            .map(|id| format!("node {{\nnodeid: {id}\n}}\n"))
+            .collect();
+        let text = format!(
+            "nodelist {{\n{list}}}\nquorum {{\ntwo_node: {}\n}}\n",
+            u8::from(nodes == 2)
+        );
+        fs::write(self.directory.join("corosync.conf"), text).unwrap();
+        self.run(
+            "sh",
+            &[&format!("{}/docs/collect/pacemaker.sh", test_support::ROOT)],
+        )
+    }
+}
