@@ -11,6 +11,8 @@ pub struct Generated {
     pub vms: BTreeMap<String, u64>,
     /// The utilization attributes of nodes.
     pub attributes: &'static [&'static str],
+    /// A host table and a VM table, if the CIB has no CPU counts.
+    pub tables: Vec<String>,
     /// Whether a node has no working fence device. `crm_simulate` assumes that fencing succeeds.
     pub has_fencing_gap: bool,
 }
@@ -121,11 +123,7 @@ impl Writer {
     fn fencing(&mut self, has_gap: bool) {
         let covered = self.nodes[usize::from(has_gap)..].to_vec();
         let device = |id: &str, name: &str, targets: String| {
-            let parameters = values(
-                "instance_attributes",
-                id,
-                &[(name, targets), ("snmp_priv", "MARKER".to_owned())],
-            );
+            let parameters = values("instance_attributes", id, &[(name, targets)]);
             format!(
                 r#"<primitive id="{id}" class="stonith" type="fence_apc">{parameters}</primitive>"#
             )
@@ -267,6 +265,10 @@ pub fn generate(seed: u64) -> Generated {
     let priorities = writer.pick(&[&[0][..], &[0], &[0, 10], &[0, 1, 5, 20, 100]]);
     let (groups, cold) = (writer.pick(&[0, 20]), writer.pick(&[0, 0, 20]));
     let (mut vms, mut units, mut free) = (BTreeMap::new(), Vec::new(), nodes.clone());
+    let mut tables = vec![
+        "Host,Memory (MiB),Cores\n".to_owned(),
+        "VM,Memory (MiB),vCPUs\n".to_owned(),
+    ];
     while units.len() < 3 || vms.values().sum::<u64>() < target {
         let is_group = writer.random.chance(groups);
         let home = [writer.node(), writer.node(), writer.node()]
@@ -297,6 +299,7 @@ pub fn generate(seed: u64) -> Generated {
             ];
             content += &primitive(&unit, "VirtualDomain", &parts.concat());
             free.insert(home.clone(), free[&home].saturating_sub(mib));
+            tables[1] += &format!("{unit},{mib},{cpus}\n");
             vms.insert(unit.clone(), mib);
         }
         if is_group {
@@ -326,6 +329,7 @@ pub fn generate(seed: u64) -> Generated {
                 .chance(3)
                 .then(|| ("fail-count-vm2#start_0", "INFINITY".to_owned())),
         );
+        tables[0] += &format!("{name},{},{cores}\n", nodes[&name]);
         configured += &format!(
             r#"<node id="{id}" uname="{name}">{}</node>"#,
             utilization(&name, attributes, nodes[&name], cores)
@@ -339,6 +343,8 @@ pub fn generate(seed: u64) -> Generated {
         );
     }
     let stickiness = writer.pick(&["0", "1", "100", "100", "100", "1000", "INFINITY"]);
+    let mut defaults = vec![("resource-stickiness", stickiness.to_owned())];
+    defaults.retain(|_| stickiness != "0" || writer.random.chance(30));
     let xml = format!(
         r#"<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1">
         <configuration><crm_config>{}</crm_config><nodes>{configured}</nodes><resources>{}</resources>
@@ -350,13 +356,11 @@ pub fn generate(seed: u64) -> Generated {
         ),
         writer.resources.concat(),
         writer.constraints.concat(),
-        values(
-            "meta_attributes",
-            "defaults",
-            &[("resource-stickiness", stickiness.to_owned())]
-        ),
+        values("meta_attributes", "defaults", &defaults),
     );
+    tables.retain(|_| !of_vms.contains(&"cpu"));
     Generated {
+        tables,
         xml,
         nodes,
         vms,

@@ -10,13 +10,13 @@ use std::path::Path;
 use generate::{Generated, generate, location, utilization};
 use headroom::advice::next::{Action, Fix, Step};
 use headroom::assess::{Answers, assess};
-use headroom::format::import::detect_and_open_text;
 use headroom::format::link;
 use headroom::report::advice::action_sentences;
 use headroom::scheduler::RestartState;
 use headroom::settings::choices::Choice;
 use headroom::{Effort, Plan};
 use real::Real;
+use test_support::inventories::opened;
 
 #[derive(Default)]
 struct Results {
@@ -154,6 +154,14 @@ fn apply(
                 real.settle();
             }
             Step::Move(moved) => {
+                let [fixed, lowered] =
+                    ["INFINITY", "100000"].map(|value| format!(r#"stickiness" value="{value}""#));
+                if action_sentences(action)
+                    .concat()
+                    .contains("Lower resource-stickiness")
+                {
+                    real.xml = real.xml.replace(&fixed, &lowered);
+                }
                 for one in &moved.moves.as_ref()?.steps {
                     let vm = moved.cluster.vm_name(moved.cluster.unit(one.unit).vms[0]);
                     real.create(
@@ -168,6 +176,7 @@ fn apply(
                     real.settle();
                     real.remove_temporary_constraints();
                 }
+                real.xml = real.xml.replace(&lowered, &fixed);
             }
             _ => return None,
         }
@@ -207,12 +216,26 @@ fn compare(directory: &Path, results: &mut Results) {
     let generated = generate(results.seed);
     let mut real = Real::start(directory, &generated.xml);
     std::fs::write(directory.join("collected.xml"), &real.xml).unwrap();
-    let imported = detect_and_open_text(&real.collect(generated.nodes.len()), None)
-        .unwrap()
-        .plan;
+    let collected = real.collect(generated.nodes.len());
+    let tables = generated
+        .tables
+        .iter()
+        .map(|table| ("sizes.csv", table.as_str()));
+    let imported = opened(
+        &Vec::from_iter([("link.txt", collected.as_str())].into_iter().chain(tables)),
+        "",
+    )
+    .plan;
     let plan = link::decode(&link::encode(&imported)).unwrap();
     assert_eq!(plan, imported);
-    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
+    results.count("clusters", true);
+    let Some(answers) = assess(&plan, Effort::THOROUGH).answers else {
+        results.count("clusters refused for contradicting rules", true);
+        return results.require(
+            real.hosts.len() < generated.vms.len(),
+            "a working cluster is refused",
+        );
+    };
     let summary = answers.summary();
     let anonymous = assess(&link::anonymized(&plan), Effort::THOROUGH)
         .answers
@@ -221,7 +244,6 @@ fn compare(directory: &Path, results: &mut Results) {
         anonymous.restart == answers.restart,
         "names change the restart check",
     );
-    results.count("clusters", true);
     if real.hosts.len() < generated.vms.len() || generated.has_fencing_gap {
         results.count("clusters with a stopped VM or a fencing gap", true);
         return results.require(!summary.status.recovers(), "false pass of a broken cluster");

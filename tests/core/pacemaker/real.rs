@@ -48,8 +48,10 @@ impl<'a> Real<'a> {
             .env("HEADROOM_COROSYNC_CONF", "corosync.conf")
             .output()
             .unwrap();
+        // Pacemaker sometimes orders its actions in a loop, and then carries out only some of them.
+        let is_stuck = String::from_utf8_lossy(&output.stderr).contains("An invalid transition");
         assert!(
-            output.status.success(),
+            output.status.success() || is_stuck,
             "{program} {arguments:?}: {}",
             String::from_utf8_lossy(&output.stderr)
         );

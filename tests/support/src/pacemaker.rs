@@ -216,22 +216,14 @@ pub fn run(arguments: &[&str], input: &str) -> Option<String> {
     use std::io::Write;
     use std::process::{Command, Stdio};
 
-    let start = |program: &str| {
-        let mut command = Command::new(program);
-        command.args(arguments).stdin(Stdio::piped());
-        command
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn()
-    };
-    let Ok(mut child) = start("crm_simulate").or_else(|_| start("/usr/sbin/crm_simulate")) else {
-        // The test harness hides what the print macros write in a passing test.
-        let _ = writeln!(
-            std::io::stderr(),
-            "Skipped: `crm_simulate` is not installed."
-        );
-        return None;
-    };
+    crate::require_tool("crm_simulate").then_some(())?;
+    let mut command = Command::new(crate::find_tool("crm_simulate")?);
+    command.args(arguments).stdin(Stdio::piped());
+    let mut child = command
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     child
         .stdin
         .take()

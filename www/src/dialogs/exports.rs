@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use headroom::format::export::{KINDS, unsupported};
+use headroom::format::export::{kinds, unsupported};
 use headroom::model::Plan;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -107,7 +107,7 @@ pub fn Exports(props: &AboutPlan) -> Html {
         html! { <li><span>{ name }if !["script", "SVG or PNG"].contains(&format) { <small>{ format }</small> }</span>{ cells }</li> }
     };
     let group = |(at, name): (usize, &'static str)| {
-        let kinds = KINDS.iter().filter(|(kind, _)| group_of(kind) == at);
+        let kinds = kinds().iter().filter(|(kind, _)| group_of(kind) == at);
         html! {
             <section>
                 <h3>{ name }</h3>
@@ -176,11 +176,11 @@ pub fn save(
 
 #[cfg(test)]
 mod tests {
-    use super::{KINDS, PICTURE, commands};
+    use super::{PICTURE, commands, kinds};
 
     #[test]
     fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {
-        for (kind, title) in KINDS {
+        for (kind, title) in kinds().iter().copied() {
             assert_eq!(commands(kind) == PICTURE, title.contains("PNG"), "{kind}");
         }
     }

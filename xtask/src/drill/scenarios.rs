@@ -87,8 +87,8 @@ done";
 const CAPACITY: &str = "for node in $(lab nodes); do
     pcs node utilization $node hv_memory=4096 host_memory=4096 cpu=16
 done";
-const MEMORY_ONLY: &str =
-    "for node in $(lab nodes); do pcs node utilization $node hv_memory=4096; done";
+const WITHOUT_HOST_MEMORY: &str =
+    "for node in $(lab nodes); do pcs node utilization $node hv_memory=4096 cpu=16; done";
 const NODE_UTILIZATION: &str = "pcs resource create capacity ocf:heartbeat:NodeUtilization \
     op monitor interval=60s timeout=120s clone";
 const BALANCED: &str = "pcs property set placement-strategy=balanced";
@@ -137,9 +137,9 @@ pub const ALL: &[Scenario] = &[
         ..DEFAULT
     },
     Scenario {
-        name: "memory-only",
-        about: "The first recommended fix is applied, and nodes have only hv_memory",
-        setup: &[MEMORY_ONLY],
+        name: "missing-attribute",
+        about: "The first recommended fix is applied, and nodes lack host_memory",
+        setup: &[WITHOUT_HOST_MEMORY],
         ..DEFAULT
     },
     Scenario {

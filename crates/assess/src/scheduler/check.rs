@@ -87,7 +87,7 @@ impl Simulator {
         self.pacemaker.as_ref()?;
         let engine = Engine::new(Layout::new(self, cluster, placement, placement));
         let effect = engine.predict(&[], &mut Budget::default())?;
-        (effect.is_exact || effect.holds_for_all_ties || !effect.succeeds()).then_some(effect)
+        (effect.is_exact || !effect.displaced.is_empty()).then_some(effect)
     }
 
     /// Checks every failure that the plan must tolerate.

@@ -201,6 +201,17 @@ impl Configuration {
             .filter(|one| one.kind == ResourceKind::Vm)
     }
 
+    /// The clones without stickiness that other resources start after. Pacemaker may swap their instances between
+    /// nodes, which restarts those resources.
+    pub fn unstable_clones(&self) -> impl Iterator<Item = &Resource> {
+        self.resources.iter().filter(|one| {
+            let is_needed = |order: &Order| !order.optional && order.first == one.name;
+            one.kind == ResourceKind::Clone
+                && one.stickiness <= 0
+                && self.orders.iter().any(is_needed)
+        })
+    }
+
     /// The plan's priority for each numeric priority of a VM.
     pub fn priority_levels(&self) -> BTreeMap<i32, Priority> {
         let numbers: BTreeSet<i32> = self.vms().map(|vm| vm.priority).collect();

@@ -15,7 +15,7 @@ mod refusals;
 mod shell;
 
 use headroom::format::document;
-use headroom::format::export::{Exported, KINDS, csv_row, exported, restarts_csv, why_none};
+use headroom::format::export::{Exported, csv_row, exported, kinds, restarts_csv, why_none};
 use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom::report::restarts::RestartRow;
 use headroom::settings::Effort;
@@ -91,7 +91,7 @@ proptest! {
         plan in prop_oneof![laws::tamed(arbitrary::plans()), laws::clusters()],
     ) {
         // Two sizes together take longest, and one picture of a night is enough here.
-        let kinds = KINDS.iter().map(|(kind, _)| *kind);
+        let kinds = kinds().iter().map(|(kind, _)| *kind);
         for kind in kinds.filter(|kind| !["frontier", "drain"].contains(kind)) {
             let file = exported(&plan, kind, Effort::INTERACTIVE);
             if ["plan", "report"].contains(&kind) {

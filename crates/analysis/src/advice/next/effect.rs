@@ -32,8 +32,22 @@ impl Action {
             })
     }
 
-    /// Whether the cluster manager would interrupt a VM, overcommit a host, or undo the action's placement.
+    /// Whether the cluster manager may interrupt a VM, overcommit a host, or undo the action's placement.
     pub(super) fn is_harmful(&self) -> bool {
+        let mut unstable = self
+            .plan
+            .pacemaker_configuration()
+            .into_iter()
+            .flat_map(|all| all.unstable_clones());
+        let reassigns = self.steps.iter().any(|step| {
+            matches!(
+                step,
+                Step::Move(_) | Step::Buy(_) | Step::Return(_) | Step::Lift(_)
+            )
+        }) || self.fixes.iter().any(Fix::comes_last);
+        if reassigns && unstable.next().is_some() {
+            return true;
+        }
         let Some(effect) = self.immediate_effect() else {
             return false;
         };
@@ -49,6 +63,7 @@ impl Action {
             .iter()
             .map(|(vm, _)| answers.cluster.vms[*vm].group);
         !effect.succeeds()
+            || !effect.is_exact
             || !effect.rebooted.is_empty()
             || moved.any(|group| needs_placement || overruns.iter().any(|one| one.group == group))
     }

@@ -59,10 +59,27 @@ impl Outcome {
             }
         }
         Prediction {
+            is_exact: !self.may_deadlock(cib, failed),
             rebooted,
             waits,
             ..Prediction::new(layout, failed, decisions)
         }
+    }
+
+    /// Whether a live migration waits for a start, which may in turn wait for the migration to free its node.
+    /// Pacemaker then carries out neither. A mandatory order avoids this by turning the migration into a restart.
+    fn may_deadlock(&self, cib: &Cib, failed: &[HostIndex]) -> bool {
+        let migrates = |resource: usize| {
+            let hosts = cib.home(resource).zip(self.hosts[resource]);
+            hosts.is_some_and(|(home, host)| home != host && !failed.contains(&home))
+                && cib.entry(resource).is_some_and(|entry| entry.can_migrate)
+        };
+        let mut orders = cib.imported.iter().flat_map(|all| &all.orders);
+        orders.any(|order| {
+            (order.is_optional || order.is_asymmetrical)
+                && self.starts[order.first]
+                && migrates(order.then)
+        })
     }
 
     /// The VMs whose start a resource waits for, directly or through other kinds of resources.

@@ -77,6 +77,9 @@ impl Transition<'_> {
             self.scored[colocation.primary].dependents.push(colocation);
         }
         for resource in cib.profiles.iter().filter_map(|profile| profile.only) {
+            // Of two constraints with the same resource, the later one applies first.
+            self.scored[resource].primaries.reverse();
+            self.scored[resource].dependents.reverse();
             self.sort_colocations(resource);
         }
         Some(())

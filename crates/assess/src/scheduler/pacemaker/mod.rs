@@ -57,9 +57,10 @@ pub(super) fn simulate(
 ) -> Option<Prediction> {
     let mut choices = Choices::default();
     let mut shown = follow(layout, cib, failed, settings, &mut choices, budget)?.0;
-    shown.is_exact = !cib.is_approximate && choices.is_empty();
+    let is_modeled = shown.is_exact && !cib.is_approximate;
+    shown.is_exact = is_modeled && choices.is_empty();
     // A configuration that is derived from the plan is too uncertain to justify more runs.
-    if cib.imported.is_none() || cib.is_approximate {
+    if cib.imported.is_none() || !is_modeled {
         return Some(shown);
     }
     for _ in 0..MAX_RUNS {
@@ -68,7 +69,7 @@ pub(super) fn simulate(
             break;
         }
         let mut other = follow(layout, cib, failed, settings, &mut choices, budget)?.0;
-        if other.succeeds() != shown.succeeds() {
+        if !other.is_exact || other.succeeds() != shown.succeeds() {
             other.is_exact = false;
             return Some(if shown.succeeds() { other } else { shown });
         }

@@ -49,20 +49,15 @@ fn predicted(plan: &Plan, case: &Case, failed: &[u32]) -> BTreeMap<String, Optio
 
 #[test]
 fn every_vm_lands_where_crm_simulate_puts_it() {
-    let Some(version) = run(&["--version"], "") else {
-        return;
-    };
+    // Other versions weigh colocations differently, so the recorded results stand in for them.
+    let is_installed = run(&["--version"], "").is_some_and(|version| version.contains("2.1.5"));
+    let mut recorded = include_str!("pacemaker-2.1.5.txt").lines();
+    let mut recording = String::new();
     let (mut failures, mut with_down_vm, mut inexact) = (0, 0, 0);
     let mut different = Vec::new();
     for seed in 0..clusters().unwrap_or(12) {
         let plan = plan(seed);
         let cib = cib(&plan);
-        if cib.contains("rsc_colocation") && !version.contains("2.1.5") {
-            use std::io::Write;
-            let skip = "Skipped: colocations are compared with Pacemaker 2.1.5 only.";
-            writeln!(std::io::stderr(), "{skip}").unwrap();
-            continue;
-        }
         let case = Case::new(&plan);
         let hosts = plan.hosts.len() as u32;
         let mut sets: Vec<Vec<u32>> = vec![vec![0, hosts - 1]];
@@ -72,7 +67,22 @@ fn every_vm_lands_where_crm_simulate_puts_it() {
                 .iter()
                 .map(|host| plan.hosts[*host as usize].name.as_str())
                 .collect();
-            let real = crm_simulate(&cib, &names).unwrap();
+            let real = if is_installed {
+                crm_simulate(&cib, &names).unwrap()
+            } else {
+                let pairs = recorded
+                    .next()
+                    .unwrap()
+                    .split_whitespace()
+                    .map(|pair| pair.split_once('=').unwrap());
+                pairs
+                    .map(|(vm, host)| (vm.to_owned(), (!host.is_empty()).then(|| host.to_owned())))
+                    .collect()
+            };
+            let pairs = real
+                .iter()
+                .map(|(vm, host)| format!("{vm}={}", host.as_deref().unwrap_or_default()));
+            recording += &(pairs.collect::<Vec<_>>().join(" ") + "\n");
             failures += 1;
             with_down_vm += u32::from(real.values().any(Option::is_none));
             if real == predicted(&plan, &case, &failed) {
@@ -97,6 +107,14 @@ fn every_vm_lands_where_crm_simulate_puts_it() {
     println!(
         "{failures} failures, {with_down_vm} leave a VM down, {inexact} differ and are marked inexact"
     );
+    if clusters().is_none() && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
+        std::fs::write("tests/assess/scheduler/pacemaker-2.1.5.txt", recording).unwrap();
+    } else if clusters().is_none() {
+        assert!(
+            recording == include_str!("pacemaker-2.1.5.txt"),
+            "HEADROOM_BLESS=1 updates the recording"
+        );
+    }
     assert_eq!(different, []);
     assert!(with_down_vm > 0);
 }
@@ -128,7 +146,7 @@ fn a_pass_holds_for_other_directions_of_the_colocations() {
             );
         }
         passes += 1;
-        if passes > clusters().unwrap_or(0) / 10 {
+        if passes > clusters().unwrap_or(40) / 10 {
             return;
         }
     }

@@ -316,6 +316,10 @@ fn published_links_open_for_ever() {
             include_str!("../../../../../tests/links/v4-checks.txt"),
             include_str!("../../../../../tests/links/v4-checks.json"),
         ),
+        (
+            include_str!("../../../../../tests/links/v5-pacemaker.txt"),
+            include_str!("../../../../../tests/links/v5-pacemaker.json"),
+        ),
     ];
     for (payload, plan) in golden {
         let expected = document::decode(plan).unwrap();

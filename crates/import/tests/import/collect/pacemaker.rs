@@ -1,7 +1,6 @@
 //! `pacemaker.sh`, and CIB files.
 
-use std::io::Write;
-use std::process::Command;
+mod failover;
 
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::format::import::detect_and_open_text;
@@ -23,20 +22,40 @@ pub(super) fn xml() -> &'static str {
 
 /// Code that runs the real `cibadmin` on the fixture, or prints the fixture if the tool is not installed.
 fn cibadmin() -> String {
-    let lookup = Command::new("sh")
-        .args(["-c", "PATH=$PATH:/usr/sbin command -v cibadmin"])
-        .output()
-        .unwrap();
-    match String::from_utf8(lookup.stdout).unwrap().trim() {
-        "" => {
-            let _ = writeln!(
-                std::io::stderr(),
-                "Skipped: `cibadmin` is not installed, so a stand-in is used."
-            );
-            "exec cat files/cib.xml".to_owned()
-        }
-        path => format!("CIB_file=files/cib.xml exec {path} \"$@\""),
+    if test_support::require_tool("cibadmin") {
+        let real = test_support::find_tool("cibadmin").unwrap();
+        format!("CIB_file=files/cib.xml exec {} \"$@\"", real.display())
+    } else {
+        "exec cat files/cib.xml".to_owned()
     }
+}
+
+#[test]
+fn the_collector_keeps_fence_targets_and_no_secrets() {
+    let device = r#"<primitive id="pdu" class="stonith" type="fence_apc" description="MARKER">
+        <instance_attributes id="p">
+        <!-- MARKER -->
+        <nvpair id="p1" name="snmp_priv" value="MARKER"/>
+        <nvpair id="p2" name="pcmk_host_map" value="kvm1:7"/>
+        <nvpair id="p3" name="pcmk_delay_base" value="17s"/>
+        </instance_attributes>
+        <meta_attributes id="q">
+        <nvpair id="q1" name="bmc_password" value="MARKER"/>
+        </meta_attributes>
+        </primitive>
+        </resources>"#;
+    let fixture = edited(FIXTURE, "</resources>", device);
+    let fixture = edited(
+        &fixture,
+        r#"call-id="9""#,
+        r#"op-digest="MARKER" call-id="9""#,
+    );
+    let cluster = StandIn::new("pacemaker-secrets", "cibadmin", &cibadmin(), &fixture);
+    let text = super::readers::unpacked(&cluster.run(&script("pacemaker.sh"), &fixture, "").1);
+    assert!(
+        text.contains("kvm1:7") && text.contains("17s") && !text.contains("MARKER"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -54,7 +73,7 @@ fn unsafe_clusters_are_never_safe() {
             (END, r#"<rsc_colocation id="x" rsc="vm_db" with-rsc="vm_web" score="-INFINITY"/></constraints>"#, Rules, Fail),
             (END, r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
             // The file system with the VM's disks runs on one node only.
-            (END, r#"<rsc_location id="x" rsc="gfs-clone" node="kvm1" score="-INFINITY"/></constraints>"#, Rules, Unconfirmed),
+            (END, r#"<rsc_location id="x" rsc="gfs-clone" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
         ],
     );
     let placement: Vec<_> = plan
@@ -88,7 +107,7 @@ fn what_a_cib_cannot_confirm_is_not_safe() {
     super::expect_safe(&open(&base));
     let option = r#"name="cluster-name" value="lab""#;
     let ping = r#"<rsc_location id="x" rsc="vm_db"><rule id="r" score="-INFINITY">
-        <expression id="e" attribute="pingd" operation="lt" value="1"/></rule></rsc_location></constraints>"#;
+        <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location></constraints>"#;
     for (from, to, check, state) in [
         (
             option,
@@ -126,8 +145,8 @@ fn what_a_cib_cannot_confirm_is_not_safe() {
         (
             r#"id="du2" name="cpu""#,
             r#"id="du2" name="gpus""#,
-            Capacity,
-            Unconfirmed,
+            Restart,
+            Fail,
         ),
         (
             r#"id="du1" name="hv_memory" value="16384""#,
@@ -135,8 +154,13 @@ fn what_a_cib_cannot_confirm_is_not_safe() {
             Inventory,
             Unconfirmed,
         ),
-        (r#"value="100""#, r#"value="0""#, Restart, Unconfirmed),
-        (END, ping, Rules, Unconfirmed),
+        (
+            r#"name="site" value="a""#,
+            r#"name="shutdown" value="1767607200""#,
+            Capacity,
+            Fail,
+        ),
+        (END, ping, Rules, Fail),
         (
             END,
             r#"<rsc_location id="x" rsc-pattern="^vm_" node="kvm1" score="-1"/></constraints>"#,
@@ -151,8 +175,8 @@ fn what_a_cib_cannot_confirm_is_not_safe() {
         ),
         (
             r#"<clone id="gfs-clone">"#,
-            r#"<clone id="gfs-clone"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>"#,
-            Rules,
+            r#"<clone id="gfs-clone"><meta_attributes id="m"><nvpair id="p" name="clone-min" value="2"/></meta_attributes>"#,
+            Restart,
             Unconfirmed,
         ),
     ] {
@@ -210,16 +234,16 @@ fn unhealthy_nodes_are_no_owners() {
 }
 
 #[test]
-fn a_dependency_on_a_located_resource_is_an_unread_rule() {
+fn a_vm_stays_down_without_a_resource_that_it_needs() {
     let web = r#"<primitive id="vm_web""#;
     let others =
         r#"<primitive id="disk" type="LVM"/><group id="g"><primitive id="ip" type="IPaddr2"/>"#;
     let db = r#"<primitive id="vm_db""#;
     let base = edited(xml(), web, &format!("{others}{web}"));
     let base = edited(&base, db, &format!("</group>{db}"));
-    for (located, order, is_unread) in [
+    for (located, order, stays_down) in [
         ("ip", "", true),
-        ("g", "", false),
+        ("g", "", true),
         ("disk", "", false),
         (
             "disk",
@@ -242,11 +266,6 @@ fn a_dependency_on_a_located_resource_is_an_unread_rule() {
             false,
         ),
         (
-            "vm_web",
-            r#"<rsc_order id="o" first="disk" then="vm_db"/>"#,
-            false,
-        ),
-        (
             "disk",
             r#"<rsc_order id="o"><resource_set id="s"><resource_ref id="disk"/><resource_ref id="vm_db"/></resource_set></rsc_order>"#,
             true,
@@ -256,8 +275,8 @@ fn a_dependency_on_a_located_resource_is_an_unread_rule() {
             r#"<rsc_location id="x" rsc="{located}" node="kvm2" score="-INFINITY"/>{order}{END}"#
         );
         assert_eq!(
-            has_unread_rule(&edited(&base, END, &added)),
-            is_unread,
+            summary(&open(&edited(&base, END, &added))).state(Restart) == Fail,
+            stays_down,
             "{added}"
         );
     }

@@ -4,6 +4,7 @@ use crate::advice::moves::MoveMethod;
 use crate::advice::next::{Action, Fix, Mend, Moved, Step};
 use crate::base::words::list;
 use crate::migration::timeout;
+use crate::model::pacemaker::INFINITY;
 use crate::model::{Plan, PlatformId, Scheduler};
 use crate::report::words::{unit_name, vm_name};
 use crate::settings::choices::Choice;
@@ -145,6 +146,16 @@ fn of_moves(action: &Action, moved: &Moved) -> Option<String> {
                 "Pacemaker also restarts any VM that is ordered after a restarted one.".to_owned(),
             );
         }
+    }
+    let mut resources = plan
+        .pacemaker_configuration()
+        .into_iter()
+        .flat_map(|all| all.vms());
+    if resources.any(|vm| vm.stickiness >= INFINITY) {
+        sentences.push(
+            "Lower resource-stickiness to 100000 during the move, because INFINITY prevents it."
+                .to_owned(),
+        );
     }
     if !slow.is_empty() {
         sentences.push(format!(

@@ -153,6 +153,7 @@ impl<'a> Graph<'a> {
                 .map(|id| (id, vec![position])),
         );
         let clone = &mut self.resources[position];
+        clone.stickiness = inside[0].meta.score("resource-stickiness").unwrap_or(1);
         clone.disabled = inside.iter().any(Primitive::is_disabled);
         clone.unmanaged = inside.iter().any(Primitive::is_unmanaged);
         clone.hosts = cluster.host_names(status.active(inside[0].id));

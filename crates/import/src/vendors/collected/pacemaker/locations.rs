@@ -116,7 +116,7 @@ pub(super) fn apply_status(
                 add(&mut resource.scores, &node.host, -INFINITY);
             }
             if resource.promoted_max > 0 {
-                let own = node.attributes.score(&format!("master-{}", primitive.id));
+                let own = attribute_scores(node, &format!("master-{}", primitive.id)).next();
                 add(
                     &mut resource.promotion_scores,
                     &node.host,
@@ -132,15 +132,19 @@ fn has_reached_threshold(primitive: &Primitive<'_>, node: &Node<'_>) -> bool {
         .meta
         .score("migration-threshold")
         .unwrap_or(INFINITY);
-    let prefix = format!("fail-count-{}", primitive.id);
-    let counts = node.attributes.pairs.range::<&str, _>(prefix.as_str()..);
-    let counts = counts.map_while(|(name, count)| Some((name.strip_prefix(&prefix)?, count)));
-    let own = counts.filter(|(rest, _)| rest.is_empty() || rest.starts_with(['#', ':']));
-    threshold > 0
-        && own
-            .filter_map(|(_, count)| score(count))
-            .fold(0, add_scores)
-            >= threshold
+    threshold > 0 && fail_count(primitive, node) >= threshold
+}
+
+pub(super) fn fail_count(primitive: &Primitive<'_>, node: &Node<'_>) -> i32 {
+    attribute_scores(node, &format!("fail-count-{}", primitive.id)).fold(0, add_scores)
+}
+
+/// The values of a node attribute, including those for single operations and clone instances.
+fn attribute_scores<'a>(node: &'a Node<'a>, name: &'a str) -> impl Iterator<Item = i32> {
+    let later = node.attributes.pairs.range::<&str, _>(name..);
+    let suffixes = later.map_while(move |(key, value)| Some((key.strip_prefix(name)?, value)));
+    let own = suffixes.filter(|(suffix, _)| suffix.is_empty() || suffix.starts_with(['#', ':']));
+    own.filter_map(|(_, value)| score(value))
 }
 
 /// `None`: the constraint uses a pattern, a date or something else that is not read.

@@ -22,7 +22,7 @@ use super::corosync::Corosync;
 use super::envelope::Envelope;
 use crate::base::problem::Problem;
 use crate::model::CheckKind::{Ha, Inventory, Quorum, Restart};
-use crate::model::NoteResult::{Failed, NotExported, Unread};
+use crate::model::NoteResult::{Failed, NotExported, Read, Unread};
 use crate::model::pacemaker::{
     self as stored, CPU_ATTRIBUTE, Configuration, MAX_NAMES, MEMORY_ATTRIBUTES,
 };
@@ -66,6 +66,19 @@ struct Node<'a> {
     utilization: Values<'a>,
 }
 
+impl Node<'_> {
+    /// Whether it is in standby or maintenance, or about to leave the cluster.
+    fn takes_no_resources(&self, primitives: &[Primitive<'_>]) -> bool {
+        ["standby", "maintenance", "terminate"]
+            .iter()
+            .any(|name| self.attributes.is(name))
+            || !matches!(self.attributes.text("shutdown"), "" | "0")
+            || primitives
+                .iter()
+                .any(|one| one.causes_standby && locations::fail_count(one, self) > 0)
+    }
+}
+
 /// Reads a CIB. The collector's envelope adds Corosync's settings.
 pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collected, Problem> {
     let cib = xml::parse(text)?;
@@ -87,7 +100,7 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
             "The CIB has no status section, so node states and current hosts are unknown.",
         );
     }
-    add_hosts(&mut cluster, &mut nodes, memory)?;
+    add_hosts(&mut cluster, &mut nodes, &primitives, memory)?;
     set_policy(&mut cluster, &options, &vms);
     add_vms(&mut cluster, &cib, &nodes, &vms, memory, status.as_ref());
     let status = status.unwrap_or_default();
@@ -203,6 +216,10 @@ fn read_configuration(
     owners::apply(cluster, &mut graph, &mut configuration);
     Fencing::new(cib, options, nodes, primitives, &graph).apply(cluster, &mut configuration.nodes);
     configuration.resources = graph.resources;
+    for clone in configuration.unstable_clones() {
+        const UNSTABLE: &str = "These clones have no stickiness: {}. Pacemaker may swap their instances after any change, which reboots the VMs that need them. Set their resource-stickiness to 1.";
+        cluster.flag((Restart, Read, UNSTABLE), &clone.name);
+    }
     let levels = configuration.priority_levels();
     for (resource, vm) in graph.vms {
         cluster.plan.vms[vm].priority = levels[&configuration.resources[resource].priority];
@@ -227,7 +244,12 @@ fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str 
         .unwrap_or(MEMORY_ATTRIBUTES[0])
 }
 
-fn add_hosts(cluster: &mut Collected, nodes: &mut [Node<'_>], memory: &str) -> Result<(), Problem> {
+fn add_hosts(
+    cluster: &mut Collected,
+    nodes: &mut [Node<'_>],
+    primitives: &[Primitive<'_>],
+    memory: &str,
+) -> Result<(), Problem> {
     for node in nodes {
         let size = Memory::from_mib(node.utilization.amount(memory).unwrap_or(0).into());
         let cores = node.utilization.amount(CPU_ATTRIBUTE);
@@ -236,7 +258,7 @@ fn add_hosts(cluster: &mut Collected, nodes: &mut [Node<'_>], memory: &str) -> R
         host.reserve = (size > Memory::ZERO).then_some(Memory::ZERO);
         if !node.is_online {
             host.state = HostState::Offline;
-        } else if node.attributes.is("standby") || node.attributes.is("maintenance") {
+        } else if node.takes_no_resources(primitives) {
             host.state = HostState::Maintenance;
         }
         cluster.add_host(node.name, host)?;

@@ -14,6 +14,8 @@ pub(super) struct Primitive<'a> {
     pub(super) top: &'a Element,
     pub(super) template: &'a str,
     pub(super) agent: &'a str,
+    /// Whether a failed operation can put its node into standby.
+    pub(super) causes_standby: bool,
     pub(super) is_vm: bool,
     pub(super) is_fence_device: bool,
     pub(super) meta: Values<'a>,
@@ -134,6 +136,10 @@ impl<'a> Walk<'a> {
                     is_vm: matches!(agent.get("type"), "VirtualDomain" | "Xen"),
                     is_fence_device: agent.get("class") == "stonith",
                     agent: agent.get("type"),
+                    causes_standby: element
+                        .at("operations/op")
+                        .iter()
+                        .any(|one| one.get("on-fail") == "standby"),
                     parameters,
                     migration_timeout,
                     meta: meta.or(inherited),

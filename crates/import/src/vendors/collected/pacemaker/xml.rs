@@ -16,7 +16,7 @@ const KEPT: &str = "id id-ref name value uname type class template score node rs
                     operation call-id rc-code op-status in_ccm crmd join remote_node have-quorum node-attribute \
                     sequential first then kind resource-discovery timeout migrate_target role rsc-role with-rsc-role \
                     first-action then-action action symmetrical influence require-all ordering boolean-op \
-                    score-attribute value-source target target-pattern target-attribute target-value devices index";
+                    score-attribute value-source target target-pattern target-attribute target-value devices index on-fail";
 
 #[derive(Default)]
 pub(super) struct Element {
