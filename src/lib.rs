@@ -31,6 +31,7 @@
 //! | Read a plan file, a link or an inventory | [`read_plan`], [`read_clusters`] |
 //! | Describe a cluster in code | [`Plan`], [`HostGroup`], [`VmGroup`] |
 //! | Assess a plan, and get moves, schedules, outages and advice | [`analyze`], [`Analysis`] |
+//! | Check a change before making it | [`what_if::what_if`] |
 //! | Size a new cluster | [`sizing::size`] |
 //! | Render the result | [`to_text`], [`to_json`], [`format::export`] |
 //! | Estimate one VM's migration, without a cluster | [`estimate`], [`format::estimate`] |
@@ -52,7 +53,7 @@ pub mod format;
 #[cfg(feature = "js")]
 pub mod js;
 
-pub use headroom_analysis::{proof, readiness, rules, sizing};
+pub use headroom_analysis::{proof, readiness, rules, sizing, what_if};
 pub use headroom_assess::{assess, scheduler};
 pub use headroom_model::{base, model, settings, units};
 #[doc(hidden)]

@@ -42,7 +42,8 @@ pub fn names<'f>(files: impl IntoIterator<Item = &'f PathBuf>) -> Vec<String> {
     files.into_iter().map(name).collect()
 }
 
-fn bytes(file: &Path) -> Result<Vec<u8>, Refusal> {
+/// The content of one file or link, or of standard input.
+pub fn bytes(file: &Path) -> Result<Vec<u8>, Refusal> {
     if let Some(link) = link(file) {
         return Ok(link.as_bytes().to_vec());
     }

@@ -14,6 +14,7 @@ mod fleet;
 mod input;
 mod learn;
 mod link;
+mod overrides;
 mod quantity;
 #[cfg(test)]
 mod reference;
@@ -22,6 +23,7 @@ mod serve;
 mod several;
 mod size;
 mod terminal;
+mod what_if;
 
 use std::process::ExitCode;
 
@@ -50,6 +52,8 @@ Run “headroom COMMAND --help” for the options of a command.";
 enum Command {
     /// Check whether a cluster recovers from failures, and how many more VMs fit
     Assess(assess::Arguments),
+    /// Check a change before making it: add VMs, or drain, retire or lose a host
+    WhatIf(what_if::Arguments),
     /// Estimate how long one VM is down when it migrates or its host fails
     Estimate(estimate::Arguments),
     /// Count the hosts that a new cluster needs for existing VMs
@@ -76,6 +80,7 @@ impl Command {
     fn run(&self) -> Result<Answer, Refusal> {
         match self {
             Command::Assess(arguments) => assess::run(arguments),
+            Command::WhatIf(arguments) => what_if::run(arguments),
             Command::Estimate(arguments) => estimate::run(arguments),
             Command::Size(arguments) => size::run(arguments),
             Command::Compare(arguments) => compare::run(arguments),

@@ -13,6 +13,7 @@
 //! | [`report`] | the assessment as JSON |
 //! | [`estimate`] | a migration estimate as text or JSON |
 //! | [`sizing`] | the hosts for a new cluster as JSON |
+//! | [`what_if`] | changes and their result as JSON |
 //! | [`text`] | the assessment as plain text |
 //! | [`settings`] | the form of the web app's settings dialog |
 //!
@@ -28,6 +29,7 @@ pub mod report;
 pub mod settings;
 pub mod sizing;
 pub mod text;
+pub mod what_if;
 
 #[doc(hidden)]
 #[allow(deprecated)]

@@ -35,6 +35,7 @@ impl JsonSchema for PlanDocument {
             {"$ref": "urn:headroom:schema:plan:1"},
             {"$ref": "urn:headroom:schema:plan:2"},
             {"$ref": "urn:headroom:schema:plan:3"},
+            {"$ref": "urn:headroom:schema:plan:4"},
         ]})
     }
 }
@@ -81,6 +82,7 @@ pub fn schema() -> Value {
     taken.subschema_for::<ExportKind>();
     taken.subschema_for::<SizingOptions>();
     taken.subschema_for::<EstimateInput>();
+    taken.subschema_for::<crate::what_if::Change>();
     let mut given = settings.for_serialize().into_generator();
     given.subschema_for::<Part<FailoverCapacity>>();
     given.subschema_for::<Part<Migration>>();
@@ -90,6 +92,7 @@ pub fn schema() -> Value {
     given.subschema_for::<Exported>();
     given.subschema_for::<EstimateReport>();
     given.subschema_for::<Sizing<PlanDocument>>();
+    given.subschema_for::<super::what_if::WhatIfResult<PlanDocument>>();
     given.subschema_for::<HeadroomError>();
     let mut definitions = taken.take_definitions(true);
     definitions.append(&mut given.take_definitions(true));

@@ -9,6 +9,7 @@
 //! | [`assess`] | every answer |
 //! | [`failover_capacity`], [`migration_times`], [`placement`] | one of the three |
 //! | [`estimate`] | the migration times of one VM, without a plan |
+//! | [`what_if`] | the result of some changes |
 //! | [`size`] | the hosts that the VMs of some plans need |
 //! | [`open_text`] | the plan in a file or text of any kind |
 //! | [`open_clusters`] | the plan of each cluster in it |
@@ -96,6 +97,23 @@ pub fn estimate(
 ) -> Result<JsValue, JsValue> {
     let estimate = crate::estimate(&values::estimate_request(input)?).map_err(values::error)?;
     values::object(&EstimateReport::new(&estimate))
+}
+
+/// Checks changes to a cluster before they are made.
+///
+/// # Errors
+///
+/// Throws if the plan or a change cannot be read, or if a change names an unknown host or VM.
+#[wasm_bindgen(js_name = whatIf, unchecked_return_type = "WhatIfResult")]
+pub fn what_if(
+    #[wasm_bindgen(unchecked_param_type = "PlanDocument")] plan: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "ClusterChange[]")] changes: &JsValue,
+) -> Result<JsValue, JsValue> {
+    let (plan, changes) = (values::plan(plan)?, values::changes(changes)?);
+    let result = crate::what_if::what_if(&plan, &changes, Effort::thorough(&plan));
+    values::object(&crate::format::what_if::serializable(
+        &result.map_err(values::error)?,
+    ))
 }
 
 /// Counts the hosts that a new cluster needs for the VMs of one or more plans.

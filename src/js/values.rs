@@ -49,6 +49,12 @@ pub fn sizing_request(value: &JsValue) -> Result<crate::sizing::Request, JsValue
     crate::format::sizing::request(&json).map_err(error)
 }
 
+/// The changes of a what-if, given as an array.
+pub fn changes(value: &JsValue) -> Result<Vec<crate::what_if::Change>, JsValue> {
+    let json = json(value, "Pass an array of the type ClusterChange[].")?;
+    crate::format::what_if::changes(&json).map_err(error)
+}
+
 /// A text.
 pub fn text(value: &JsValue) -> Result<String, JsValue> {
     let refused = || unreadable("The argument is not a string.", "Pass a string.");

@@ -34,6 +34,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "readiness",
             "advice",
             "sizing",
+            "what_if",
             "analysis",
         ],
     ),

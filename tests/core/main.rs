@@ -12,3 +12,4 @@ mod scenarios;
 mod sentences;
 mod tidy;
 mod vocabulary;
+mod what_if;

@@ -168,6 +168,16 @@ test('estimates and sizings are the same', () => {
   }
 });
 
+test('what-if results are the same', () => {
+  const plan = plain([64, 64, 64], [[24, 0], [16, 1], [40, 2]]);
+  const host = plan.hosts[0].name;
+  for (const type of ['drain', 'retire', 'fail']) {
+    const changes = [{ type: 'add-vms', count: 2, memoryMib: 4096, vcpus: 2 }, { type, host }];
+    const flags = ['what-if', '--json', '--add-vms=2,4GiB,2', `--${type}=${host}`, '-'];
+    assert.ok(compare(type, flags, JSON.stringify(plan), () => json(core.whatIf(plan, changes))), type);
+  }
+});
+
 test('a huge number in a plan gives the same report or error', () => {
   const plan = {
     ...plain([], []),

@@ -2,7 +2,7 @@
 
 pub mod clusters;
 mod formats;
-mod requirement;
+pub mod requirement;
 mod several;
 
 use std::cmp::Reverse;
@@ -23,6 +23,7 @@ use headroom::settings::Effort;
 use headroom::survival::Verdict;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
+use crate::overrides::Overrides;
 use crate::terminal::progress;
 use clusters::Found;
 use formats::Judged;
@@ -98,6 +99,8 @@ pub struct Arguments {
     /// Estimate the yearly downtime for each HA method
     #[arg(long)]
     year: bool,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// Reads a number of hosts.
@@ -161,7 +164,11 @@ impl Arguments {
 /// Assesses the selected clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     Ok(
-        match clusters::find(&arguments.files, arguments.cluster.as_deref())? {
+        match clusters::find(
+            &arguments.files,
+            arguments.cluster.as_deref(),
+            &arguments.overrides,
+        )? {
             Found::One(opened) => one(*opened, arguments),
             Found::Several(each) => several::answer(each, arguments),
         },

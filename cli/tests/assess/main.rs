@@ -7,11 +7,13 @@ mod clusters;
 mod estimate;
 mod layout;
 mod others;
+mod overrides;
 mod requirement;
 mod save;
 mod size;
 mod streams;
 mod support;
+mod what_if;
 
 use headroom::format::{document, link};
 use support::{ask, json, plan};

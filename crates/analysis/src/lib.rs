@@ -9,6 +9,7 @@ pub mod proof;
 pub mod readiness;
 pub mod rules;
 pub mod sizing;
+pub mod what_if;
 
 use headroom_assess::{assess, migration, scheduler};
 use headroom_model::{base, model, settings, units};

@@ -9,6 +9,23 @@ use crate::assess::assess;
 use crate::cluster::{HostIndex, Placement};
 use crate::model::{HostState, Plan, VmGroup};
 use crate::settings::Effort;
+use crate::what_if::WhatIf;
+
+/// The script for the steps of a what-if. `None`: it has no steps, or the current placement is not known.
+pub fn what_if_script(result: &WhatIf) -> Option<String> {
+    let found = result
+        .steps
+        .as_ref()
+        .filter(|_| result.is_placement_known())?;
+    let mut script = steps::proposed(&found.plan, &found.answers, &found.moves);
+    if found.follow_other_changes {
+        let first = "First add or enlarge the hosts, and remove or shrink the VMs. Enlarge VMs and shrink hosts only after the moves.";
+        script
+            .tasks
+            .insert(0, commands::Task::Manual(first.to_owned()));
+    }
+    Some(script.text_for(&found.plan))
+}
 
 /// The script that moves VMs from their hosts in `today` to their hosts in `proposed`. It expects new hosts to be in
 /// service already.

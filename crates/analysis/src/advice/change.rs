@@ -83,6 +83,7 @@ pub fn vms_alone(plan: &Plan) -> Plan {
             possible_owners: Vec::new(),
             preferred_owners: Vec::new(),
             copies_on: Vec::new(),
+            storage_hosts: Vec::new(),
             local_disks: vm.has_only_local_disks(),
             disks,
             host_bound: vm.is_bound(),
@@ -243,7 +244,7 @@ pub fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
 
 /// VMs of a group run on these hosts from now on. Where a copy of their disks was, the disks are then, and
 /// the copy is where they were; a group of which that cannot be expressed in one list keeps its list.
-pub(super) fn move_to(group: &mut VmGroup, hosts: &[String]) {
+pub(crate) fn move_to(group: &mut VmGroup, hosts: &[String]) {
     let before = group.clone();
     group.current_hosts = hosts.to_vec();
     if before.copies_on.is_empty() {

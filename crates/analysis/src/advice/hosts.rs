@@ -372,7 +372,7 @@ fn class_of(group: &HostGroup) -> HostGroup {
 }
 
 /// A host of the class that most hosts in service are of; of several, of the largest.
-pub(super) fn usual_host(plan: &Plan) -> Option<HostGroup> {
+pub(crate) fn usual_host(plan: &Plan) -> Option<HostGroup> {
     let all: Vec<HostGroup> = plan.hosts.iter().map(class_of).collect();
     let number = |class: &HostGroup| -> u64 {
         let class = class_of(class);

@@ -73,7 +73,7 @@ pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
 }
 
 /// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
-pub(super) fn current(plan: &Plan, effort: Effort) -> Assessment {
+pub(crate) fn current(plan: &Plan, effort: Effort) -> Assessment {
     budget::separate(budget::verdict_limit(effort), || decide(plan, effort)).0
 }
 

@@ -316,6 +316,9 @@ problems! {
         SIZING_IMPOSSIBLE = 1096, [Error],
             "No number of hosts of this model can protect the VMs.",
             "Choose a larger host, or tolerate fewer failures.";
+        INVALID_CHANGE = 1097, [Error],
+            "A change in a what-if cannot be read, names no single host or VM, or contradicts another change.",
+            "Correct the change that the message names.";
     }
 
     "Platform limits" {
@@ -446,8 +449,9 @@ problems! {
             "A name is empty or too long. In a table, the row is skipped or the name is shortened, with a warning.",
             "Use names of 1 to 200 characters.";
         DUPLICATE_NAME = 3205, [Error, Warning],
-            "A name occurs twice, so a number is added to it. For Ganeti nodes, this is an error.",
-            "Use unique names.";
+            "A name occurs twice, so a number is added to it, or two files have conflicting values for one host or VM. \
+             For Ganeti nodes, a repeated name is an error.",
+            "Use unique names, and import only current files.";
         MORE_PROBLEMS = 3206, [Warning],
             "The import found more problems than it lists.",
             "Fix the listed problems, and import again.";
@@ -543,7 +547,7 @@ problems! {
             "Give each row a name and memory.";
         ASSUMED_PLATFORM = 3412, [Warning],
             "The inventory does not identify its platform, so one is assumed.",
-            "Choose the platform.";
+            "Choose the platform. In the CLI, use --platform.";
         UNLISTED_HOST = 3413, [Warning],
             "VMs are on a host that is not listed, so they have no current host.",
             "Add the host to the inventory.";
@@ -587,8 +591,8 @@ problems! {
             "Some hosts are offline, so their quorum votes count as missing.",
             "Remove hosts that are no longer in the cluster.";
         INCOMPLETE = 3427, [Error, Warning],
-            "The inventory lacks pages, sizes, nodes or secondary copies that it refers to. This is an error if no VM \
-             remains.",
+            "The inventory lacks pages, sizes, nodes, VMs or secondary copies that it refers to. This is an error if \
+             no VM remains.",
             "Add the files that the message names.";
         DOUBTFUL_HOST = 3428, [Warning],
             "A host row may be a total, or an unrecognized column may mark hosts as out of service.",
@@ -608,6 +612,9 @@ problems! {
         LOCAL_STORAGE = 3433, [Warning],
             "VMs on local storage are assumed to restart on any host.",
             "List their replica hosts in copiesOn, or set hostBound.";
+        STOPPED_VMS = 3434, [Warning],
+            "A finding concerns only powered-off VMs, so it affects the verdict only if the plan counts stopped VMs.",
+            "Resolve it before you start these VMs.";
     }
 
     "Form input" {

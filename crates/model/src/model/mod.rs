@@ -4,7 +4,9 @@
 //! default is an `Option`, where `None` selects the default.
 
 pub mod bounds;
+mod change;
 mod costs;
+mod cpu_load;
 mod host;
 mod import_note;
 mod manager;
@@ -22,6 +24,7 @@ mod service;
 mod storage;
 mod vm;
 
+pub use change::Change;
 pub use costs::Costs;
 pub use host::{HostGroup, HostState};
 pub use import_note::{CheckKind, ImportNote, NoteResult};
@@ -29,7 +32,7 @@ pub use names::{Numbering, fresh_name, member_called, member_name};
 pub use network::{MigrationMethod, MigrationNetwork, PortRole, Ports, Team, Transport};
 pub use operations::{Operations, Resiliency};
 pub use plan::{Plan, ProbeVm};
-pub use platform::{Platform, PlatformId};
+pub use platform::{Platform, PlatformId, PlatformVersion};
 pub use policy::{
     AfterFailure, ClusterManager, DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit,
     MemoryBasis, QuorumRule, Scheduler, SearchBudget, Shed, VmOverhead, Witness, WitnessPlace,

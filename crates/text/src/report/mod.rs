@@ -58,6 +58,7 @@ mod stranded;
 pub mod summary;
 pub mod utilization;
 mod verdict;
+pub mod what_if;
 pub mod words;
 
 pub use headroom::{HeadroomText, headroom, probe};

@@ -1,0 +1,247 @@
+//! The `what-if` subcommand, which checks changes before they are made.
+
+use std::path::PathBuf;
+
+use headroom::format::export::what_if_script;
+use headroom::format::text::Outline;
+use headroom::format::{self, document, link};
+use headroom::what_if::{Change, WhatIf, what_if};
+use headroom::{Effort, report};
+
+use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
+use crate::assess::clusters;
+use crate::assess::requirement::Requirement;
+use crate::overrides::Overrides;
+use crate::terminal::progress;
+use crate::{input, quantity, save};
+
+const AFTER_HELP: &str = "\
+Changes can be repeated and combined. They never alter the input.
+
+Examples:
+  headroom what-if rvtools.xlsx --add-vms 5,16GiB,4 --require 1
+  headroom what-if cluster.txt --drain node3 --script drain.sh
+  headroom what-if plan.json --retire node1 --add-hosts 1,1TiB,64 --save next.json";
+
+/// The arguments of `what-if`.
+#[derive(clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub struct Arguments {
+    /// Plan files, links or inventories; “-” reads standard input
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
+    /// Add VMs, such as 5,16GiB,4
+    #[arg(long, value_name = "COUNT,MEMORY,VCPUS", value_parser = add_vms)]
+    add_vms: Vec<Change>,
+    /// Remove a VM
+    #[arg(long, value_name = "NAME")]
+    remove_vm: Vec<String>,
+    /// Resize a VM, such as db1,64GiB,8
+    #[arg(long, value_name = "NAME,MEMORY,VCPUS", value_parser = resize_vm)]
+    resize_vm: Vec<Change>,
+    /// Add hosts, such as 1,512GiB,32
+    #[arg(long, value_name = "COUNT,MEMORY,CORES", value_parser = add_hosts)]
+    add_hosts: Vec<Change>,
+    /// Resize a host, such as node1,1TiB,32
+    #[arg(long, value_name = "NAME,MEMORY,CORES", value_parser = resize_host)]
+    resize_host: Vec<Change>,
+    /// Empty a host for maintenance
+    #[arg(long, value_name = "HOST")]
+    drain: Vec<String>,
+    /// Empty a host and remove it from the cluster
+    #[arg(long, value_name = "HOST")]
+    retire: Vec<String>,
+    /// Lose a host without warning
+    #[arg(long, value_name = "HOST")]
+    fail: Vec<String>,
+    /// Read changes from a JSON list (docs/what-if.md)
+    #[arg(long, value_name = "FILE")]
+    changes: Vec<PathBuf>,
+    /// The cluster to use, if the inventory has several
+    #[arg(long, value_name = "NAME")]
+    cluster: Option<String>,
+    /// Print the result as JSON
+    #[arg(long)]
+    json: bool,
+    /// Save the changed plan
+    #[arg(long, value_name = "FILE")]
+    save: Option<PathBuf>,
+    /// Save the steps as a script
+    #[arg(long, value_name = "FILE")]
+    script: Option<PathBuf>,
+    /// Print the changed plan as a link
+    #[arg(long, conflicts_with = "json")]
+    link: bool,
+    /// Exit with status 1 unless the changes are possible and K failures are then tolerated
+    #[arg(long, value_name = "K")]
+    require: Option<u32>,
+    /// Also exit with status 1 if a check is then unconfirmed
+    #[arg(long)]
+    strict: bool,
+    #[command(flatten)]
+    overrides: Overrides,
+}
+
+/// Splits `SUBJECT,MEMORY,CPUS`, and returns the memory in MiB. The subject may contain commas.
+fn sized<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, u32), String> {
+    let [cpus, memory, subject] = text.rsplitn(3, ',').collect::<Vec<_>>()[..] else {
+        return Err(format!("Enter three values, such as {example}."));
+    };
+    let mib = u32::try_from(quantity::memory(memory)?.kib().div_ceil(1024));
+    Ok((
+        subject,
+        mib.map_err(|_| "The memory is too large.")?,
+        quantity::count(cpus)?,
+    ))
+}
+
+fn add_vms(text: &str) -> Result<Change, String> {
+    let (count, memory_mib, vcpus) = sized(text, "5,16GiB,4")?;
+    Ok(Change::AddVms {
+        count: quantity::count(count)?,
+        memory_mib,
+        vcpus,
+    })
+}
+
+fn resize_vm(text: &str) -> Result<Change, String> {
+    let (vm, memory_mib, vcpus) = sized(text, "db1,64GiB,8")?;
+    Ok(Change::ResizeVm {
+        vm: vm.to_owned(),
+        memory_mib,
+        vcpus,
+    })
+}
+
+fn add_hosts(text: &str) -> Result<Change, String> {
+    let (count, memory_mib, cores) = sized(text, "1,512GiB,32")?;
+    Ok(Change::AddHosts {
+        count: quantity::count(count)?,
+        memory_mib,
+        cores,
+    })
+}
+
+fn resize_host(text: &str) -> Result<Change, String> {
+    let (host, memory_mib, cores) = sized(text, "node1,1TiB,32")?;
+    Ok(Change::ResizeHost {
+        host: host.to_owned(),
+        memory_mib,
+        cores,
+    })
+}
+
+impl Arguments {
+    fn all_changes(&self) -> Result<Vec<Change>, Refusal> {
+        let mut all = Vec::new();
+        for file in &self.changes {
+            let text = String::from_utf8_lossy(&input::bytes(file)?).into_owned();
+            all.extend(format::what_if::changes(&text).map_err(refusal)?);
+        }
+        all.extend(
+            [
+                &self.add_hosts,
+                &self.resize_host,
+                &self.resize_vm,
+                &self.add_vms,
+            ]
+            .into_iter()
+            .flatten()
+            .cloned(),
+        );
+        all.extend(
+            self.remove_vm
+                .iter()
+                .cloned()
+                .map(|vm| Change::RemoveVm { vm }),
+        );
+        all.extend(
+            self.drain
+                .iter()
+                .cloned()
+                .map(|host| Change::Drain { host }),
+        );
+        all.extend(
+            self.retire
+                .iter()
+                .cloned()
+                .map(|host| Change::Retire { host }),
+        );
+        all.extend(self.fail.iter().cloned().map(|host| Change::Fail { host }));
+        if all.is_empty() && self.changes.is_empty() {
+            return Err(Message::error(
+                "No change is specified. Add one, such as --drain HOST or --add-vms 5,16GiB,4.",
+            )
+            .into());
+        }
+        Ok(all)
+    }
+}
+
+/// Checks the changes.
+pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
+    let changes = arguments.all_changes()?;
+    let opened = clusters::one(
+        &arguments.files,
+        arguments.cluster.as_deref(),
+        &arguments.overrides,
+    )?;
+    let mut messages = messages(&opened.problems);
+    progress::stage("Checking the changes");
+    let result = what_if(&opened.plan, &changes, Effort::thorough(&opened.plan));
+    let result = result.map_err(|problem| [messages.clone(), refusal(problem)].concat())?;
+    if let Some(path) = &arguments.save {
+        save::write(path, &document::encode(&result.plan))?;
+    }
+    if let Some(path) = &arguments.script {
+        match what_if_script(&result) {
+            Some(script) => save::write(path, &script)?,
+            None => messages.push(Message::warning(
+                "No script was saved, because there are no steps from a known placement.",
+            )),
+        }
+    }
+    let mut unmet = None;
+    if let Some(failures) = arguments
+        .require
+        .or(arguments.strict.then_some(result.after.cluster.failures))
+    {
+        if result.is_possible() {
+            let requirement =
+                Requirement::new(&result.plan, &result.after, failures, arguments.strict);
+            messages.extend(requirement.caveat());
+            unmet = requirement.unmet();
+        } else {
+            unmet = Some(Message::requirement(
+                false,
+                "not met. No way to make the changes was found.",
+            ));
+        }
+    }
+    let status = u8::from(unmet.is_some());
+    messages.extend(unmet);
+    let output = if arguments.json {
+        Output::Json(format::what_if::to_json(&result))
+    } else {
+        Output::Text(outline(&result, arguments))
+    };
+    Ok(Answer {
+        output,
+        messages,
+        status,
+    })
+}
+
+fn outline(result: &WhatIf, arguments: &Arguments) -> Outline {
+    let mut page = Outline::new(true);
+    page.text(0, &report::what_if::what_if(result));
+    if result.steps.is_some() && result.is_placement_known() && arguments.script.is_none() {
+        page.blank();
+        page.paragraphs(0, ["Add --script FILE to save the steps as a script."]);
+    }
+    if arguments.link {
+        page.blank();
+        page.verbatim(&format!("#{}", link::encode(&result.plan)));
+    }
+    page
+}

@@ -1,0 +1,144 @@
+//! The `what-if` subcommand.
+
+use serde_json::{Value, json};
+
+use super::support::{self, file, run};
+
+/// Four hosts of 64 GiB, each with three VMs of 12 GiB. Three hosts hold fifteen such VMs.
+fn plan() -> Value {
+    let hosts: Vec<String> = (0..12).map(|vm| format!("h{}", 1 + vm / 3)).collect();
+    json!({
+        "format": "headroom-plan", "version": 3, "platform": "proxmox-ve", "policy": {"vmOverheadMib": 0},
+        "hosts": [{"name": "h1", "count": 4, "memoryMib": 65536, "cores": 32, "reserveMib": 0}],
+        "vms": [{"name": "vm1", "count": 12, "memoryMib": 12288, "vcpus": 2, "currentHosts": hosts}],
+    })
+}
+
+fn ask(plan: &Value, options: &str) -> support::Answer {
+    run(
+        "what-if",
+        &Vec::from_iter(options.split(' ').chain(["--json", "-"])),
+        &plan.to_string(),
+    )
+}
+
+#[test]
+fn each_change_has_an_answer_steps_and_a_status() {
+    for (options, answer, steps, status, words) in [
+        ("--add-vms 3,12GiB,2", "yes", 0, "tight", "Tight"),
+        ("--add-vms 4,12GiB,2", "yes", 0, "not-safe", "Not safe"),
+        (
+            "--add-vms 1,40GiB,2",
+            "yes-if",
+            1,
+            "not-safe",
+            "if you move",
+        ),
+        (
+            "--add-vms 9,12GiB,2",
+            "no",
+            0,
+            "not-safe",
+            "cannot be placed",
+        ),
+        ("--drain h4", "yes", 3, "not-safe", "Not safe"),
+        ("--drain h3 --drain h4", "no", 0, "not-safe", "16 GiB"),
+        ("--fail h4", "yes", 0, "not-safe", "Not safe"),
+        (
+            "--fail h4 --set policy.haEnabled=false",
+            "yes-if",
+            3,
+            "not-safe",
+            "if you start",
+        ),
+        ("--fail h3 --fail h4", "no", 0, "not-safe", "quorum"),
+        (
+            "--retire h4 --remove-vm vm10 --remove-vm vm11",
+            "yes",
+            1,
+            "tight",
+            "Tight",
+        ),
+        (
+            "--retire h4 --add-hosts 1,64GiB,32",
+            "yes",
+            3,
+            "safe",
+            "stays Safe",
+        ),
+        (
+            "--resize-host h1,128GiB,32 --drain h3 --drain h4",
+            "yes-if",
+            6,
+            "not-safe",
+            "keep the drained hosts running",
+        ),
+        ("--resize-vm vm2,1GiB,1", "yes", 0, "safe", "stays Safe"),
+    ] {
+        let result = support::json(&ask(&plan(), options));
+        let found = json!([
+            result["answer"],
+            result["possible"],
+            result["steps"].as_array().unwrap().len(),
+            result["after"]["status"]
+        ]);
+        assert_eq!(
+            found,
+            json!([answer, answer != "no", steps, status]),
+            "{options}"
+        );
+        assert!(
+            result["headline"].as_str().unwrap().contains(words),
+            "{options}: {}",
+            result["headline"]
+        );
+        assert_eq!(result["script"].is_string(), steps > 0, "{options}");
+    }
+}
+
+#[test]
+fn a_bound_vm_is_shut_down_by_a_drain_and_prevents_retirement() {
+    let mut plan = plan();
+    let bound = json!({"name": "tape", "memoryMib": 1024, "vcpus": 1, "currentHosts": ["h4"], "hostBound": true, "highlyAvailable": false});
+    plan["vms"].as_array_mut().unwrap().push(bound);
+    assert_eq!(
+        support::json(&ask(&plan, "--drain h4"))["shutDown"],
+        json!(["tape"])
+    );
+    assert_eq!(
+        support::json(&ask(&plan, "--retire h4"))["headline"],
+        "No. No remaining host can run tape."
+    );
+}
+
+#[test]
+fn requirements_and_errors_set_the_exit_status() {
+    let changes = file(
+        "what-if.json",
+        r#"[{"type": "move-vm", "vm": "vm1", "host": "h2"}]"#,
+    );
+    let damaged = file(
+        "what-if-damaged.json",
+        r#"[{"type": "drain", "hots": "h2"}]"#,
+    );
+    for (options, status, words) in [
+        ("--add-vms 3,12GiB,2 --require 1 --strict", 0, ""),
+        ("--add-vms 4,12GiB,2 --require 1", 1, "cannot restart"),
+        ("--add-vms 4,12GiB,2 --require 0", 0, ""),
+        ("--add-vms 9,12GiB,2 --require 0", 1, "not met"),
+        (&format!("--changes {changes} --require 1"), 0, ""),
+        (&format!("--changes {damaged}"), 2, "hots"),
+        ("--drain H33", 2, "Did you mean “h3”?"),
+        ("--drain h1 --fail h1", 2, "two different ways"),
+        ("--add-vms 1,12,2", 2, "unit is missing"),
+        ("--strict", 2, "No change"),
+    ] {
+        let answer = ask(&plan(), options);
+        assert_eq!(answer.status, status, "{options}: {}", answer.errors);
+        assert!(
+            answer.errors.contains(words),
+            "{options}: {}",
+            answer.errors
+        );
+    }
+}

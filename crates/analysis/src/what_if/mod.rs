@@ -1,0 +1,403 @@
+//! Checks changes to a cluster before they are made.
+//!
+//! Sizes change first. Then hosts fail, and the platform restarts what it can. Then VMs move or are started, and new
+//! ones are created last. Searches only propose placements: the answer comes from assessing the resulting plan.
+
+mod edit;
+mod names;
+mod relocate;
+
+use crate::advice::change::{move_to, placed};
+use crate::advice::judge::current;
+use crate::advice::moves::Moves;
+use crate::assess::checks::{Check, CheckState, Summary};
+use crate::assess::{Answers, Basis, assess_loss};
+use crate::base::code;
+use crate::base::problem::{Place, Problem};
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{HostIndex, VmIndex};
+pub use crate::model::Change;
+use crate::model::{CheckKind, HostState, Plan};
+use crate::packing::budget;
+use crate::settings::Effort;
+use crate::survival::Verdict;
+use edit::{Departure, Edited, remove_host, set_state};
+use relocate::{Miss, Proposal};
+
+/// The result of some changes.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct WhatIf {
+    /// Why the changes cannot be made. `None`: they can.
+    pub obstacle: Option<Obstacle>,
+    /// The assessment of the unchanged plan.
+    pub before: Answers,
+    /// The changed plan.
+    pub plan: Plan,
+    /// Its assessment.
+    pub after: Answers,
+    /// The verdict while the drained hosts reboot, if any are drained.
+    pub during_reboot: Option<Summary>,
+    /// The check that fails as soon as the drained hosts reboot, without any further failure.
+    pub reboot_obstacle: Option<Check>,
+    /// The VMs that the platform restarts or moves after the failures, each with its host.
+    pub restarted: Vec<(String, String)>,
+    /// The new VMs, each with its host.
+    pub added: Vec<(String, String)>,
+    /// Running VMs that cannot leave a drained host, and so must be shut down.
+    pub shut_down: Vec<String>,
+    /// Stopped VMs on a retired host. They have no host in the changed plan.
+    pub left_behind: Vec<String>,
+    /// What the administrator must move or start. `None`: nothing.
+    pub steps: Option<Steps>,
+}
+
+/// Why changes cannot be made.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Obstacle {
+    /// This check then fails without any further failure.
+    Check(Check),
+    /// These VMs can then run nowhere.
+    LostVms(Vec<String>),
+    /// No order of moves was found that keeps every host within its capacity and rules.
+    NoMoves,
+    /// The search ran out of steps, so the changes may still be possible.
+    OverBudget,
+}
+
+/// The moves and starts that some changes need.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Steps {
+    /// The plan before the steps.
+    pub plan: Plan,
+    /// Its assessment, whose cluster the moves refer to.
+    pub answers: Answers,
+    /// The steps in their order.
+    pub moves: Moves,
+    /// Whether they move VMs that the changes do not concern.
+    pub moves_others: bool,
+    /// Whether they may rely on capacity that other changes add or free.
+    pub follow_other_changes: bool,
+}
+
+impl WhatIf {
+    /// Whether every VM can run after the changes. The cluster may then tolerate fewer failures.
+    pub fn is_possible(&self) -> bool {
+        self.obstacle.is_none()
+    }
+
+    /// Whether the plan specifies the host of every VM. Otherwise the steps start from an assumed placement.
+    pub fn is_placement_known(&self) -> bool {
+        self.before.basis != Basis::Planned
+            && self
+                .before
+                .cluster
+                .units
+                .iter()
+                .all(|unit| unit.now().is_some())
+    }
+}
+
+/// Applies changes to a copy of a plan, and runs all checks on the result.
+///
+/// ```
+/// use headroom::what_if::{Change, what_if};
+/// # use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
+/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
+/// plan.hosts.push(HostGroup { count: 4, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
+/// plan.vms.push(VmGroup { count: 8, ..VmGroup::new("vm1", Memory::from_gib(8), 2) });
+/// let result = what_if(&plan, &[Change::Retire { host: "node4".into() }], Effort::THOROUGH)?;
+/// assert!(result.is_possible() && result.after.summary().status.recovers());
+/// # Ok::<(), headroom::Problem>(())
+/// ```
+///
+/// # Errors
+///
+/// Fails if a change names an unknown host or VM, or if the plan has errors before or after the changes.
+pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf, Problem> {
+    let before = answers(current(plan, effort))?;
+    let edited = Edited::new(relocate::with_provisional_hosts(plan, &before), changes)?;
+    let mut start = edited.plan.clone();
+    let failed = edited.hosts(Departure::Fail);
+    let restarted = restart(&mut start, &failed, effort)?;
+    set_state(&mut start, &failed, HostState::Offline);
+    set_state(
+        &mut start,
+        &Vec::from_iter(edited.departures.keys()),
+        HostState::Maintenance,
+    );
+    start.vms.extend(edited.new_vms.iter().cloned());
+    let unplaced = start.clone();
+    if !edited.new_vms.is_empty() {
+        start = relocate::with_provisional_hosts(&start, &briefly(&start, effort)?);
+    }
+    let trial = Trial {
+        answers: briefly(&start, effort)?,
+        failing: failing_now(plan, &before, effort),
+        unplaced,
+        start,
+        before,
+        edited,
+        effort,
+    };
+    let mut result = trial.best()?;
+    result.restarted = restarted;
+    let drained = trial.edited.hosts(Departure::Drain);
+    if result.is_possible() && !drained.is_empty() {
+        let mut rebooting = result.plan.clone();
+        set_state(&mut rebooting, &drained, HostState::Offline);
+        let answers = answers(current(&rebooting, effort))?;
+        let is_about_cluster =
+            |check: &Check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage);
+        result.reboot_obstacle = failing_now(&rebooting, &answers, effort)
+            .into_iter()
+            .find(is_about_cluster);
+        result.during_reboot = Some(answers.summary());
+    }
+    Ok(result)
+}
+
+fn answers(assessment: crate::assess::Assessment) -> Result<Answers, Problem> {
+    assessment.answers.ok_or_else(|| {
+        let unknown = || {
+            Problem::error(
+                code::INVALID_CHANGE,
+                Place::Text,
+                "The plan cannot be assessed.".to_owned(),
+                "Check the changes.",
+            )
+        };
+        assessment
+            .problems
+            .into_iter()
+            .next()
+            .unwrap_or_else(unknown)
+    })
+}
+
+/// Assesses an intermediate plan, whose verdict is not needed.
+fn briefly(plan: &Plan, effort: Effort) -> Result<Answers, Problem> {
+    answers(assess_loss(plan, 0, effort.at_most(Effort::BRIEF)))
+}
+
+/// The checks that fail even if no host does.
+fn failing_now(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Check> {
+    let mut checks = answers.summary_for(plan, 0, effort).checks;
+    checks.retain(|check| check.state == CheckState::Fail);
+    checks
+}
+
+/// Places the VMs as the platform does after these hosts fail, and returns those that it starts or moves.
+fn restart(
+    plan: &mut Plan,
+    failed: &[&String],
+    effort: Effort,
+) -> Result<Vec<(String, String)>, Problem> {
+    if failed.is_empty() || plan.policy.ha_enabled == Some(false) {
+        return Ok(Vec::new());
+    }
+    let answers = briefly(plan, effort)?;
+    let hosts: Vec<HostIndex> = failed
+        .iter()
+        .filter_map(|name| plan.host_called(name).map(HostIndex))
+        .collect();
+    let (cluster, mut restarted) = (&answers.cluster, Vec::new());
+    let current = |vm: &crate::model::VmGroup| {
+        (0..vm.count)
+            .map(|member| vm.current_host(member).unwrap_or_default().to_owned())
+            .collect()
+    };
+    let mut lists: Vec<Vec<String>> = plan.vms.iter().map(current).collect();
+    let prediction = answers.predict(&answers.placement, &answers.fail(&hosts, effort));
+    for (index, host) in prediction
+        .iter()
+        .flat_map(|one| one.restarts.iter().chain(&one.displaced))
+    {
+        let (vm, host) = (
+            &cluster.vms[*index],
+            host.map(|host| cluster.host_name(host)),
+        );
+        // A VM that the platform leaves down or stops counts as one of a failed host, and gets a step that starts it.
+        lists[vm.group][vm.member as usize].clone_from(host.as_ref().unwrap_or(failed[0]));
+        restarted.extend(host.map(|host| (cluster.vm_name(*index), host)));
+    }
+    for (group, hosts) in plan.vms.iter_mut().zip(lists) {
+        move_to(group, &hosts);
+    }
+    Ok(restarted)
+}
+
+/// The cluster after the edits and restarts, from which placements are tried.
+struct Trial {
+    before: Answers,
+    /// The checks that failed before the changes even without a failure.
+    failing: Vec<Check>,
+    edited: Edited,
+    /// The plan in which new VMs have no host, and the one in which they have a provisional host.
+    unplaced: Plan,
+    start: Plan,
+    answers: Answers,
+    effort: Effort,
+}
+
+impl Trial {
+    /// Moves other VMs only if that makes the changes possible, or keeps a cluster safe that would not be otherwise.
+    fn best(&self) -> Result<WhatIf, Problem> {
+        let direct = relocate::direct(&self.start, &self.answers, &self.edited.targets);
+        let mut best = self.judge(direct)?;
+        if !self.edited.targets.is_empty() {
+            return Ok(best);
+        }
+        let search = |failures| {
+            budget::shared(self.effort, || {
+                relocate::fewest(&self.answers, failures, self.effort)
+            })
+        };
+        if !best.is_possible() {
+            let lacks_room = best.after.verdict_on(0) != Verdict::Survives
+                && best.after.ground.after(0).and(Verdict::Survives) == Verdict::Survives;
+            match search(0) {
+                Ok(proposal) => best = self.judge(Some(proposal))?,
+                Err(Miss::OverBudget) if lacks_room => best.obstacle = Some(Obstacle::OverBudget),
+                // The provisional hosts of new VMs would distort the reason.
+                Err(_) if lacks_room && !self.edited.new_vms.is_empty() => {
+                    best = self.judge(None)?
+                }
+                Err(_) => {}
+            }
+        }
+        let recovers = |answers: &Answers| answers.summary().status.recovers();
+        let may_stay_safe = recovers(&self.before) && self.edited.hosts(Departure::Fail).is_empty();
+        if best.is_possible()
+            && may_stay_safe
+            && !recovers(&best.after)
+            && let Ok(proposal) = search(self.answers.cluster.failures)
+        {
+            let other = self.judge(Some(proposal))?;
+            if other.is_possible() && recovers(&other.after) {
+                return Ok(other);
+            }
+        }
+        Ok(best)
+    }
+
+    fn is_new(&self, vm: VmIndex) -> bool {
+        self.answers.cluster.vms[vm].group >= self.edited.plan.vms.len()
+    }
+
+    /// The VMs that take no part in the placement and whose host leaves in this way.
+    fn remaining(&self, how: Departure, is_stopped: bool) -> Vec<String> {
+        let cluster = &self.answers.cluster;
+        let remaining = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| {
+            let host = self.start.vms[vm.group]
+                .current_host(vm.member)
+                .unwrap_or_default();
+            vm.unit.is_none()
+                && vm.is_stopped == is_stopped
+                && self.edited.departures.get(host) == Some(&how)
+        });
+        remaining.map(|(index, _)| cluster.vm_name(index)).collect()
+    }
+
+    /// Assesses the plan that a proposal leads to. Without one, the assessment explains what is missing.
+    fn judge(&self, proposal: Option<Proposal>) -> Result<WhatIf, Problem> {
+        let cluster = &self.answers.cluster;
+        let lost = [Departure::Retire, Departure::Fail]
+            .map(|how| self.remaining(how, false))
+            .concat();
+        let mut plan = match &proposal {
+            Some(proposal) => placed(&self.start, cluster, &proposal.placement),
+            None => self.unplaced.clone(),
+        };
+        if proposal.is_some() && lost.is_empty() {
+            for host in self.edited.hosts(Departure::Retire) {
+                remove_host(&mut plan, host);
+            }
+        }
+        let after = answers(current(&plan, self.effort))?;
+        let blocker = self.blocker(&plan, &after);
+        // The other VMs of a failed host can still be started.
+        let has_steps = blocker.is_none() && self.remaining(Departure::Retire, false).is_empty();
+        let obstacle = blocker.or((!lost.is_empty()).then_some(Obstacle::LostVms(lost)));
+        let new = (0..cluster.vms.len() as u32)
+            .map(VmIndex)
+            .filter(|vm| has_steps && self.is_new(*vm));
+        let added = new.filter_map(|vm| {
+            let host = proposal
+                .as_ref()?
+                .placement
+                .host_of(cluster.vms[vm].unit?)?;
+            Some((cluster.vm_name(vm), cluster.host_name(host)))
+        });
+        Ok(WhatIf {
+            obstacle: obstacle.or(proposal.is_none().then_some(Obstacle::NoMoves)),
+            before: self.before.clone(),
+            added: added.collect(),
+            shut_down: self.remaining(Departure::Drain, false),
+            left_behind: self.remaining(Departure::Retire, true),
+            steps: proposal
+                .filter(|_| has_steps)
+                .and_then(|proposal| self.steps(proposal.moves)),
+            during_reboot: None,
+            reboot_obstacle: None,
+            restarted: Vec::new(),
+            plan,
+            after,
+        })
+    }
+
+    /// What keeps the placed VMs of a plan from running.
+    fn blocker(&self, plan: &Plan, after: &Answers) -> Option<Obstacle> {
+        let runs = after.verdict_on(0);
+        let blocks = |check: &Check| match check.kind {
+            CheckKind::Capacity => {
+                runs == Verdict::Fails || after.cluster.exceeded_limit().is_some()
+            }
+            CheckKind::Quorum | CheckKind::Storage if runs == Verdict::Fails => true,
+            kind => self.failing.iter().all(|known| known.kind != kind),
+        };
+        let mut checks = failing_now(plan, after, self.effort);
+        // Without quorum, nothing else matters.
+        sort_by_key(&mut checks, |check| check.kind != CheckKind::Quorum);
+        if let Some(check) = checks.into_iter().find(blocks) {
+            return Some(Obstacle::Check(check));
+        }
+        let effect = after
+            .simulator
+            .immediate_effect(&after.cluster, &after.placement);
+        let stopped = effect.iter().flat_map(|effect| &effect.stranded);
+        let stopped: Vec<String> = stopped.map(|vm| after.cluster.vm_name(*vm)).collect();
+        if !stopped.is_empty() {
+            return Some(Obstacle::LostVms(stopped));
+        }
+        (runs != Verdict::Survives).then_some(Obstacle::OverBudget)
+    }
+
+    /// New VMs are created on their final hosts, so their moves are no steps.
+    fn steps(&self, mut moves: Moves) -> Option<Steps> {
+        let cluster = &self.answers.cluster;
+        moves
+            .steps
+            .retain(|step| !self.is_new(cluster.unit(step.unit).vms[0]));
+        moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
+        moves.longest_downtime = moves
+            .steps
+            .iter()
+            .filter_map(|step| step.time.downtime)
+            .max()
+            .unwrap_or_default();
+        let moves_others = moves
+            .steps
+            .iter()
+            .any(|step| cluster.unit(step.unit).home.is_some());
+        (!moves.steps.is_empty()).then(|| Steps {
+            plan: self.start.clone(),
+            answers: self.answers.clone(),
+            follow_other_changes: self.edited.changes_capacity,
+            moves_others: moves_others && self.edited.targets.is_empty(),
+            moves,
+        })
+    }
+}

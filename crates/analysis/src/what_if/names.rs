@@ -1,0 +1,113 @@
+//! Finds a host or VM by name, and gives it a group of its own so that it can change alone.
+
+use crate::base::code;
+use crate::base::problem::{Place, Problem};
+use crate::model::{HostGroup, Plan, VmGroup, member_called, member_name};
+use crate::units::shown;
+
+/// Longer names are compared by their first characters.
+const MAX_COMPARED: usize = 64;
+
+/// The position of the host's group, which then has no other member.
+pub(super) fn host(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
+    let (position, member) = find(
+        "host",
+        name,
+        plan.hosts.iter().map(|one| (&one.name, one.count)),
+    )?;
+    let group = plan.hosts[position].clone();
+    let singles = (0..group.count).map(|member| HostGroup {
+        name: member_name(&group.name, group.count, member),
+        count: 1,
+        ..group.clone()
+    });
+    plan.hosts.splice(position..=position, singles);
+    Ok(position + member as usize)
+}
+
+/// The position of the VM's group, which then has no other member.
+pub(super) fn vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
+    let (position, member) = find(
+        "VM",
+        name,
+        plan.vms.iter().map(|one| (&one.name, one.count)),
+    )?;
+    let group = plan.vms[position].clone();
+    let name_of = |member: u32| member_name(&group.name, group.count, member);
+    for service in &mut plan.services {
+        let members: Vec<String> = service.members(&group).into_iter().map(name_of).collect();
+        service
+            .vms
+            .retain(|name| *name != group.name && !members.contains(name));
+        service.vms.extend(members);
+    }
+    let shared = VmGroup {
+        count: 1,
+        current_hosts: Vec::new(),
+        ids: Vec::new(),
+        ..group.clone()
+    };
+    let singles = (0..group.count).map(|member| VmGroup {
+        name: name_of(member),
+        current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
+        ids: Vec::from_iter(group.id(member).map(str::to_owned)),
+        ..shared.clone()
+    });
+    plan.vms.splice(position..=position, singles);
+    Ok(position + member as usize)
+}
+
+/// The group and the member with this name, among groups that are given by name and count.
+fn find<'a>(
+    kind: &str,
+    name: &str,
+    groups: impl Iterator<Item = (&'a String, u32)> + Clone,
+) -> Result<(usize, u32), Problem> {
+    let present = groups
+        .clone()
+        .enumerate()
+        .filter(|(_, (_, count))| *count > 0);
+    let mut found = present.filter_map(|(position, (group, count))| {
+        Some((position, member_called(group, count, name)?))
+    });
+    let (how_many, action) = match (found.next(), found.next()) {
+        (Some(only), None) => return Ok(only),
+        (Some(_), Some(_)) => (
+            "more than one",
+            "Give them different names in the plan.".to_owned(),
+        ),
+        (None, _) => {
+            let folded = |text: &str| {
+                text.chars()
+                    .take(MAX_COMPARED)
+                    .collect::<String>()
+                    .to_lowercase()
+            };
+            let wanted = folded(name);
+            let distance = |known: &String| {
+                let known = folded(known);
+                (
+                    known.split('.').next() != Some(&wanted),
+                    strsim::osa_distance(&known, &wanted),
+                )
+            };
+            let all = groups.flat_map(|(group, count)| {
+                (0..count).map(move |member| member_name(group, count, member))
+            });
+            let nearest = all
+                .min_by_key(distance)
+                .map(|known| format!("Did you mean “{}”?", shown(&known)));
+            (
+                "no",
+                nearest.unwrap_or_else(|| "Remove this change.".to_owned()),
+            )
+        }
+    };
+    let cause = format!("The plan has {how_many} {kind} named “{}”.", shown(name));
+    Err(Problem::error(
+        code::INVALID_CHANGE,
+        Place::Text,
+        cause,
+        &action,
+    ))
+}

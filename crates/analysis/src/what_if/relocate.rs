@@ -1,0 +1,79 @@
+//! Proposes placements for a changed plan, each with the moves that lead to it.
+
+use std::collections::BTreeMap;
+
+use crate::advice::change::placed;
+use crate::advice::moves::{Advice, Moves, fewest_moves, moves_towards};
+use crate::assess::{Answers, tested_placement};
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Unit, VmIndex};
+use crate::model::Plan;
+use crate::placement::{self, Answer};
+use crate::settings::Effort;
+
+/// A placement and the way there.
+pub(super) struct Proposal {
+    pub(super) placement: Placement,
+    pub(super) moves: Moves,
+}
+
+/// Why no placement is proposed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Miss {
+    Impossible,
+    OverBudget,
+}
+
+/// The plan with a provisional host for each new VM, so that the searches for moves have a start. A VM that fits
+/// nowhere goes to the host with the most free memory.
+pub(super) fn with_provisional_hosts(plan: &Plan, answers: &Answers) -> Plan {
+    let (cluster, rooms) = (&answers.cluster, answers.situation().before.obeyed);
+    let emptiest = rooms
+        .open_hosts()
+        .max_by_key(|host| rooms.free(*host)[Dimension::Memory]);
+    let units = cluster.units.iter().zip(&answers.placement.0);
+    let hosts = units.map(|(unit, completed)| unit.now().or(*completed).or(emptiest));
+    placed(plan, cluster, &Placement(hosts.collect()))
+}
+
+/// Moves only the VMs that are requested to move or that must leave their hosts.
+pub(super) fn direct(
+    plan: &Plan,
+    answers: &Answers,
+    targets: &BTreeMap<String, String>,
+) -> Option<Proposal> {
+    let cluster = &answers.cluster;
+    let mut requested = cluster
+        .staying_with_processors(&Placement(cluster.units.iter().map(Unit::now).collect()))
+        .into_owned();
+    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        if let Some(host) = targets.get(&cluster.vm_name(index)) {
+            let host = HostIndex(plan.host_called(host)?);
+            requested.units[vm.unit?].home =
+                Some(cluster.hosts_in_service().find(|one| *one == host)?);
+        }
+    }
+    let placement = tested_placement(&requested, &Answer::Undecided).placement;
+    let moves = moves_towards(cluster, &placement, &answers.migration)?;
+    moves
+        .stuck
+        .is_empty()
+        .then_some(Proposal { placement, moves })
+}
+
+/// The fewest moves of any VMs after which all fit, also after this number of failures.
+pub(super) fn fewest(answers: &Answers, failures: u32, effort: Effort) -> Result<Proposal, Miss> {
+    let mut cluster: Cluster = answers.cluster.clone();
+    let planned = if std::mem::replace(&mut cluster.failures, failures) == failures {
+        answers.planned.clone()
+    } else {
+        placement::plan(&cluster, failures, effort)
+    };
+    match fewest_moves(&cluster, &planned, &answers.migration, effort) {
+        Advice::Moves(moves) if moves.stuck.is_empty() => Ok(Proposal {
+            placement: moves.leads_to(&cluster),
+            moves,
+        }),
+        Advice::Impossible(_) | Advice::Safe | Advice::NotKnown { .. } => Err(Miss::Impossible),
+        Advice::Moves(_) | Advice::NotFound { .. } => Err(Miss::OverBudget),
+    }
+}

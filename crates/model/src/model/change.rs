@@ -1,0 +1,55 @@
+//! A change to a cluster that can be checked before it is made.
+
+use serde::{Deserialize, Serialize};
+
+/// A change to a cluster. Hosts and VMs are named as in the plan, and memory is in MiB.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "ClusterChange")
+)]
+#[serde(
+    tag = "type",
+    rename_all = "kebab-case",
+    rename_all_fields = "camelCase",
+    deny_unknown_fields
+)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "each variant describes its fields")]
+pub enum Change {
+    /// Adds protected VMs of one size, with the average disks of the existing ones.
+    AddVms {
+        count: u32,
+        memory_mib: u32,
+        vcpus: u32,
+    },
+    /// Deletes a VM.
+    RemoveVm { vm: String },
+    /// Gives a VM this static memory and these vCPUs.
+    ResizeVm {
+        vm: String,
+        memory_mib: u32,
+        vcpus: u32,
+    },
+    /// Migrates a VM, with those that must share its host.
+    MoveVm { vm: String, host: String },
+    /// Adds hosts of one size, which are otherwise like the usual host of the plan.
+    AddHosts {
+        count: u32,
+        memory_mib: u32,
+        cores: u32,
+    },
+    /// Gives a host this memory and these cores.
+    ResizeHost {
+        host: String,
+        memory_mib: u32,
+        cores: u32,
+    },
+    /// Empties a host for maintenance. It keeps its vote until it reboots.
+    Drain { host: String },
+    /// Empties a host and removes it from the cluster, with its vote and its storage.
+    Retire { host: String },
+    /// Loses a host without warning.
+    Fail { host: String },
+}

@@ -1,0 +1,175 @@
+//! The answer to a what-if, in sentences and tables.
+
+use super::blocks::{Block, Table, TextSection};
+use super::words::unit_name;
+use crate::advice::moves::{Move, MoveMethod};
+use crate::assess::checks::Summary;
+use crate::base::words::{counted, list};
+use crate::migration::timeout;
+use crate::units::{duration, shown};
+use crate::what_if::{Obstacle, Steps, WhatIf};
+
+/// The most VMs that a sentence names.
+const MAX_NAMES: usize = 4;
+
+fn names(all: &[String]) -> String {
+    list(all.iter().map(|name| shown(name)), MAX_NAMES)
+}
+
+/// The answer, which starts with "Yes", "Yes, if", "No" or "Unconfirmed".
+pub fn headline(result: &WhatIf) -> String {
+    match &result.obstacle {
+        Some(Obstacle::Check(check)) => return format!("No. {}", check.reason()),
+        Some(Obstacle::LostVms(vms)) => return format!("No. No remaining host can run {}.", names(vms)),
+        Some(Obstacle::NoMoves) => return "No. No order of moves was found that respects capacity and rules.".to_owned(),
+        Some(_) => return "Unconfirmed. The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
+        None => {}
+    }
+    let answer = match list(conditions(result), usize::MAX).as_str() {
+        "" => "Yes.".to_owned(),
+        all => format!("Yes, if you {all}."),
+    };
+    let (before, after) = (result.before.summary(), result.after.summary());
+    let verb = if before.status == after.status {
+        "stays"
+    } else {
+        "is then"
+    };
+    format!("{answer} The status {verb} {}.", after.label)
+}
+
+/// What the changes require, each as a clause that follows "if you".
+pub fn conditions(result: &WhatIf) -> Vec<String> {
+    let mut all = Vec::new();
+    let mut add = |lead: &str, vms: &[String]| {
+        all.extend((!vms.is_empty()).then(|| format!("{lead} {}", names(vms))))
+    };
+    if let Some(steps) = &result.steps {
+        let cluster = &steps.answers.cluster;
+        let overruns = timeout::overruns(&steps.plan, &steps.answers.migration);
+        let may_time_out = |step: &Move| {
+            let mut groups = cluster
+                .unit(step.unit)
+                .vms
+                .iter()
+                .map(|vm| cluster.vms[*vm].group);
+            step.time.way == MoveMethod::Live
+                && groups.any(|group| overruns.iter().any(|one| one.group == group))
+        };
+        add(
+            "raise the migration timeout of",
+            &moved(steps, may_time_out),
+        );
+        add(
+            "move",
+            &moved(steps, |step| {
+                steps.moves_others && cluster.unit(step.unit).home.is_some()
+            }),
+        );
+        add(
+            "start",
+            &moved(steps, |step| step.time.way == MoveMethod::Start),
+        );
+        add(
+            "accept an interruption of",
+            &moved(steps, |step| {
+                !matches!(step.time.way, MoveMethod::Live | MoveMethod::Start)
+            }),
+        );
+    }
+    add("shut down", &result.shut_down);
+    add("relocate the powered-off", &result.left_behind);
+    all.extend(
+        result
+            .reboot_obstacle
+            .iter()
+            .map(|_| "keep the drained hosts running".to_owned()),
+    );
+    all
+}
+
+/// The distinct VMs of the selected steps.
+fn moved(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
+    let selected = steps.moves.steps.iter().filter(|step| is_selected(step));
+    let units: std::collections::BTreeSet<_> = selected.map(|step| step.unit).collect();
+    let cluster = &steps.answers.cluster;
+    let vms = units.into_iter().flat_map(|unit| &cluster.unit(unit).vms);
+    vms.map(|vm| cluster.vm_name(*vm)).collect()
+}
+
+/// The answer, the hosts of the VMs, the steps, and the verdicts before and after.
+pub fn what_if(result: &WhatIf) -> TextSection {
+    let hosts = |caption: &str, vms: &[(String, String)]| {
+        let rows = vms.iter().map(|(vm, host)| vec![vm.clone(), host.clone()]);
+        (!vms.is_empty()).then(|| Block::Table(Table::new(caption, ["VM", "Host"], rows)))
+    };
+    let mut blocks = Vec::from_iter(hosts("Predicted restarts", &result.restarted));
+    blocks.extend(
+        result
+            .steps
+            .iter()
+            .map(|steps| Block::Table(step_table(steps))),
+    );
+    blocks.extend(hosts("Hosts for the new VMs", &result.added));
+    let mut rows = vec![verdict("Before", &result.before.summary())];
+    rows.extend(
+        result
+            .is_possible()
+            .then(|| verdict("After", &result.after.summary())),
+    );
+    rows.extend(
+        result
+            .during_reboot
+            .iter()
+            .map(|summary| verdict("During a reboot", summary)),
+    );
+    blocks.push(Block::Table(Table::new(
+        "What the cluster tolerates",
+        ["When", "Status", "Result"],
+        rows,
+    )));
+    if !result.is_placement_known() {
+        blocks.push(Block::Note("The plan does not specify the host of every VM, so this starts from the proposed placement.".to_owned()));
+    }
+    TextSection {
+        headline: headline(result),
+        blocks,
+    }
+}
+
+fn verdict(when: &str, summary: &Summary) -> Vec<String> {
+    let findings: Vec<&str> = summary
+        .concerns()
+        .map(|check| check.finding.as_str())
+        .collect();
+    let result = if findings.is_empty() {
+        summary.headline.clone()
+    } else {
+        findings.join(" ")
+    };
+    vec![when.to_owned(), summary.label.clone(), result]
+}
+
+fn step_table(steps: &Steps) -> Table {
+    let (cluster, moves) = (&steps.answers.cluster, &steps.moves);
+    let rows = moves.steps.iter().map(|step| {
+        let (action, from) = match step.time.way {
+            MoveMethod::Start => ("Start", "–".to_owned()),
+            MoveMethod::Live => ("Migrate live", cluster.host_name(step.from)),
+            _ => ("Move with downtime", cluster.host_name(step.from)),
+        };
+        let time = step.time.total.map_or_else(|| "–".to_owned(), duration);
+        vec![
+            action.to_owned(),
+            unit_name(cluster, step.unit),
+            from,
+            cluster.host_name(step.to),
+            time,
+        ]
+    });
+    let mut caption = counted(moves.steps.len() as u64, "step", "steps, in order");
+    if !moves.total.is_zero() {
+        caption += &format!(" (about {} of migration)", duration(moves.total));
+    }
+    Table::new(&caption, ["Action", "VM", "From", "To", "Time"], rows)
+}

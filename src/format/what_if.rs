@@ -1,0 +1,142 @@
+//! The JSON forms of a list of changes and of their result.
+
+#![allow(missing_docs)] // docs/what-if.md explains each field.
+
+use serde::Serialize;
+
+use super::export::what_if_script;
+use super::report::{Number, Summary};
+use super::{code, document};
+use crate::advice::moves::MoveMethod;
+use crate::base::problem::{Place, Problem};
+use crate::report::what_if::{conditions, headline};
+use crate::what_if::{Change, Obstacle, Steps, WhatIf};
+
+/// The value of the `format` field.
+pub const FORMAT: &str = "headroom-what-if";
+
+/// Reads a JSON list of changes.
+///
+/// # Errors
+///
+/// Fails on unknown types or fields, and on missing or negative values.
+pub fn changes(json: &str) -> Result<Vec<Change>, Problem> {
+    serde_json::from_str(json.trim_start_matches('\u{feff}')).map_err(|error| {
+        Problem::error(
+            code::INVALID_CHANGE,
+            Place::Text,
+            format!("The changes cannot be read: {error}."),
+            r#"Write them as a list, such as [{"type": "drain", "host": "node1"}]."#,
+        )
+    })
+}
+
+/// The result of some changes.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(
+    feature = "schema",
+    derive(schemars::JsonSchema),
+    schemars(rename = "WhatIfResult")
+)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct WhatIfResult<Plan> {
+    pub format: &'static str,
+    pub version: u32,
+    /// Whether every VM can run after the changes.
+    pub possible: bool,
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["yes", "yes-if", "no", "unconfirmed"])))]
+    pub answer: &'static str,
+    pub headline: String,
+    pub before: Summary,
+    pub after: Summary,
+    /// The status while the drained hosts reboot.
+    pub status_during_reboot: Option<&'static str>,
+    pub restarted: Vec<PlacedVm>,
+    pub steps: Vec<WhatIfStep>,
+    pub added: Vec<PlacedVm>,
+    pub shut_down: Vec<String>,
+    pub script: Option<String>,
+    pub plan: Plan,
+}
+
+/// A VM and its host.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct PlacedVm {
+    pub vm: String,
+    pub host: String,
+}
+
+/// A move or start of VMs that share a host.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct WhatIfStep {
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["migrate", "move-with-downtime", "start"])))]
+    pub action: &'static str,
+    pub vms: Vec<String>,
+    pub from: Option<String>,
+    pub to: String,
+    pub seconds: Option<Number>,
+}
+
+fn steps(steps: &Steps) -> impl Iterator<Item = WhatIfStep> {
+    let cluster = &steps.answers.cluster;
+    steps.moves.steps.iter().map(|step| WhatIfStep {
+        action: match step.time.way {
+            MoveMethod::Live => "migrate",
+            MoveMethod::Start => "start",
+            _ => "move-with-downtime",
+        },
+        vms: cluster
+            .unit(step.unit)
+            .vms
+            .iter()
+            .map(|vm| cluster.vm_name(*vm))
+            .collect(),
+        from: (step.time.way != MoveMethod::Start).then(|| cluster.host_name(step.from)),
+        to: cluster.host_name(step.to),
+        seconds: step.time.total.map(Number::seconds),
+    })
+}
+
+/// The result for any serializer.
+pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
+    let placed = |vms: &[(String, String)]| {
+        vms.iter()
+            .cloned()
+            .map(|(vm, host)| PlacedVm { vm, host })
+            .collect()
+    };
+    WhatIfResult {
+        format: FORMAT,
+        version: 1,
+        possible: result.is_possible(),
+        answer: match result.obstacle {
+            Some(Obstacle::OverBudget) => "unconfirmed",
+            Some(_) => "no",
+            None if conditions(result).is_empty() => "yes",
+            None => "yes-if",
+        },
+        headline: headline(result),
+        before: Summary::new(&result.before),
+        after: Summary::new(&result.after),
+        status_during_reboot: result
+            .during_reboot
+            .as_ref()
+            .map(|summary| summary.status.key()),
+        restarted: placed(&result.restarted),
+        steps: result.steps.iter().flat_map(steps).collect(),
+        added: placed(&result.added),
+        shut_down: result.shut_down.clone(),
+        script: what_if_script(result),
+        plan: document::serializable(&result.plan),
+    }
+}
+
+/// The result as indented JSON.
+pub fn to_json(result: &WhatIf) -> String {
+    serde_json::to_string_pretty(&serializable(result)).unwrap_or_default() + "\n"
+}

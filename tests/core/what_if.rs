@@ -1,0 +1,117 @@
+//! Changes to seeded plans of every platform, checked through the public interface. `HEADROOM_WHAT_IF_CASES` sets the
+//! number of plans.
+
+use std::collections::BTreeMap;
+
+use headroom::assess::assess;
+use headroom::format::{document, what_if::serializable};
+use headroom::model::member_name;
+use headroom::what_if::{Change, Obstacle, what_if};
+use headroom::{Effort, Plan, Verdict};
+use test_support::oracle::Random;
+use test_support::valid_plans::valid_plan;
+
+fn hosts_of_vms(plan: &Plan) -> BTreeMap<String, String> {
+    let members = plan
+        .vms
+        .iter()
+        .flat_map(|vm| (0..vm.count).map(move |member| (vm, member)));
+    members
+        .map(|(vm, member)| {
+            (
+                member_name(&vm.name, vm.count, member),
+                vm.current_host(member).unwrap_or_default().to_owned(),
+            )
+        })
+        .collect()
+}
+
+fn random_change(plan: &Plan, random: &mut Random) -> Option<Change> {
+    let host = plan.host_name(random.below(plan.host_count().max(1)) as u32)?;
+    let vm = hosts_of_vms(plan)
+        .into_keys()
+        .nth(random.below(plan.vm_count().max(1)) as usize)?;
+    let (count, memory_mib) = (1 + random.below(3) as u32, 1024 << random.below(7));
+    Some(match random.below(9) {
+        0 => Change::AddVms {
+            count,
+            memory_mib,
+            vcpus: 2,
+        },
+        1 => Change::RemoveVm { vm },
+        2 => Change::ResizeVm {
+            vm,
+            memory_mib,
+            vcpus: 1,
+        },
+        3 => Change::MoveVm { vm, host },
+        4 => Change::AddHosts {
+            count,
+            memory_mib: 262_144,
+            cores: 32,
+        },
+        5 => Change::ResizeHost {
+            host,
+            memory_mib: 131_072,
+            cores: 32,
+        },
+        6 => Change::Drain { host },
+        7 => Change::Retire { host },
+        _ => Change::Fail { host },
+    })
+}
+
+#[test]
+fn the_steps_lead_to_a_plan_with_the_promised_status() {
+    let cases = std::env::var("HEADROOM_WHAT_IF_CASES").map_or(100, |text| text.parse().unwrap());
+    let (mut possible, mut impossible, mut undecided) = (0, 0, 0);
+    for seed in 0..cases {
+        let (plan, mut random) = (valid_plan(seed), Random::new(seed + 1));
+        let changes: Vec<Change> = (0..=seed % 2)
+            .filter_map(|_| random_change(&plan, &mut random))
+            .collect();
+        let context = format!("seed {seed}, {changes:?}");
+        let result = match what_if(&plan, &changes, Effort::THOROUGH) {
+            Ok(result) => result,
+            Err(problem) => {
+                println!("{context}: {}", problem.cause);
+                continue;
+            }
+        };
+        let saved = document::decode(&document::encode(&result.plan)).unwrap();
+        let fresh = assess(&saved, Effort::THOROUGH).answers.unwrap();
+        assert_eq!(
+            fresh.summary().status,
+            result.after.summary().status,
+            "{context}"
+        );
+        if !result.is_possible() {
+            impossible += 1;
+            undecided += u64::from(result.obstacle == Some(Obstacle::OverBudget));
+            continue;
+        }
+        possible += 1;
+        assert_eq!(fresh.verdict_on(0), Verdict::Survives, "{context}");
+        let mut hosts = hosts_of_vms(&plan);
+        hosts.extend(result.restarted.iter().chain(&result.added).cloned());
+        for step in serializable(&result).steps {
+            hosts.extend(step.vms.into_iter().map(|vm| (vm, step.to.clone())));
+        }
+        for (vm, host) in hosts_of_vms(&saved) {
+            let is_known =
+                plan.host_called(&hosts[&vm]).is_some() && !result.left_behind.contains(&vm);
+            assert!(
+                !is_known || hosts[&vm] == host,
+                "{context}: {vm} is on {host}, not {}",
+                hosts[&vm]
+            );
+        }
+        if let [Change::MoveVm { vm, host }] = &changes[..] {
+            assert_eq!(&hosts_of_vms(&saved)[vm], host, "{context}");
+        }
+    }
+    println!("{possible} possible, {impossible} not, of which {undecided} undecided");
+    assert!(
+        possible > cases / 5 && impossible > cases / 20 && possible + impossible > cases * 9 / 10
+    );
+}
