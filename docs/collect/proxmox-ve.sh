@@ -37,8 +37,24 @@ quorum() {
     awk '/[{}]/ || $1 ~ /^(cluster_name|name|nodeid|quorum_votes|votes|expected_votes|two_node|auto_tie_breaker|model|algorithm):/' "$1"
 }
 
+# Usage: api PATH KEY...
+# Prints only these keys of each entry, so that comments and tags stay out of the inventory.
 api() {
-    pvesh get "$1" --output-format json
+    json=$(pvesh get "$1" --output-format json) || return
+    shift
+    printf '%s' "$json" | perl -MJSON::PP -e '
+        %keep = map { $_ => 1 } @ARGV;
+        $data = decode_json(join "", <STDIN>);
+        for $row (ref $data eq "ARRAY" ? @$data : $data) { delete @$row{grep { !$keep{$_} } keys %$row } }
+        print JSON::PP->new->utf8->canonical->encode($data)' "$@"
+}
+
+# Prints the installed version of the HA manager on each node that responds.
+versions() {
+    for node in "$pve"/nodes/*; do
+        api "/nodes/${node##*/}/apt/versions" Package OldVersion 2>/dev/null |
+            awk -v RS='}' -F '"' -v node="${node##*/}" '$8 == "pve-ha-manager" { print node, $4 }'
+    done
 }
 
 # Prints each guest's id, followed by its disks and devices. Snapshots are skipped.
@@ -53,30 +69,33 @@ devices() {
         }
         /^\[/ { snapshot = 1 }
         !snapshot && /^((ide|sata|scsi|virtio|virtiofs|efidisk|tpmstate|hostpci|usb|mp|dev)[0-9]+|rootfs):/ {
+            gsub(/,(serial|wwn|mountoptions|mp)=[^,]*/, "")
             print id, $0
         }' "$@"
 }
 
 scheduler() {
-    options=$(api /cluster/options) || return
+    options=$(api /cluster/options crs) || return
     printf '%s\n' "$options" | tr -d ' \n' | sed -nE 's/.*"crs":(\{[^}]*\}|"[^"]*").*/\1/p'
 }
 
 pve=${HEADROOM_PVE_DIR:-/etc/pve}
-section resources api /cluster/resources
-section ha-resources api /cluster/ha/resources
-section ha-status api /cluster/ha/status/current
-section ha-rules unless "no 'get' handler" api /cluster/ha/rules
-section ha-groups unless 'migrated to rules' api /cluster/ha/groups
+section resources api /cluster/resources \
+    id type vmid name node status hastate template cpu maxcpu mem maxmem maxdisk storage shared plugintype content
+section ha-resources api /cluster/ha/resources sid state group
+section ha-status api /cluster/ha/status/current type node status quorate armed-state
+section ha-rules unless "no 'get' handler" api /cluster/ha/rules rule type resources nodes strict affinity disable errors
+section ha-groups unless 'migrated to rules' api /cluster/ha/groups group nodes restricted
 section scheduler scheduler
-section replication api /cluster/replication
+section versions versions
+section replication api /cluster/replication id target disable remove_job
 if [ -e "$pve/corosync.conf" ]; then
     section corosync quorum "$pve/corosync.conf"
-    section qdevice api /cluster/config/qdevice
+    section qdevice api /cluster/config/qdevice State
 fi
 if [ -e "$pve/ceph.conf" ]; then
-    section ceph-pools api /nodes/localhost/ceph/pool
-    section ceph-monitors api /nodes/localhost/ceph/mon
+    section ceph-pools api /nodes/localhost/ceph/pool pool_name type size min_size
+    section ceph-monitors api /nodes/localhost/ceph/mon name
 fi
 set --
 for file in "$pve"/nodes/*/qemu-server/*.conf "$pve"/nodes/*/lxc/*.conf; do

@@ -71,7 +71,7 @@ pve_guest() {
 
 pve_resource() {
   if [ "$type" = lxc ]; then kind=ct; else kind=vm; fi
-  printf ',{"sid":"%s:%s","state":"started","group":"g"}' "$kind" "$id"
+  printf ',{"sid":"%s:%s","state":"started","group":"%s"}' "$kind" "$id" "$(cat "$LAB/group-$id" 2>/dev/null || echo g)"
 }
 
 pvesh() {
@@ -195,13 +195,18 @@ ha-manager)
   echo "$tool $*" >>"$LAB/log"
   [ "$FAULT" != fail ] || exit 1
   [ "$FAULT" != ignore ] || exit 0
-  if [ "$2" = remove ]; then
-    sed -i "/\"rule\":\"$3\"/d" "$LAB/rules"
-  else
+  case $1:$2 in
+  rules:remove) sed -i "/\"rule\":\"$3\"/d" "$LAB/rules" ;;
+  rules:add)
     ! grep -q "\"rule\":\"$4\"" "$LAB/rules" || exit 1
     nodes=$(echo "$8" | tr , '\n' | sort | paste -s -d , -)
-    echo "{\"rule\":\"$4\",\"type\":\"$3\",\"resources\":\"$6\",\"nodes\":\"$nodes\"}" >>"$LAB/rules"
-  fi
+    echo "{\"rule\":\"$4\",\"type\":\"$3\",\"resources\":\"$6\",\"nodes\":\"$nodes\"${9:+,\"strict\":1}}" >>"$LAB/rules"
+    ;;
+  groupadd:*) sed -i "s/]\$/,{\"group\":\"$2\",\"nodes\":\"$4\"${5:+,\"restricted\":1}}]/; s/^\[,/[/" "$LAB/groups" ;;
+  groupremove:*) ! grep -qsx "$2" "$LAB"/group-* && sed -i "s/,\?{\"group\":\"$2\"[^}]*}//; s/^\[,/[/" "$LAB/groups" ;;
+  set:*) if [ "$3" = --group ]; then echo "$4"; fi >"$LAB/group-${2#*:}" ;;
+  *) exit 2 ;;
+  esac
   ;;
 ncli) sed 's/\(.*\) .*/    Uuid          : u-\1\n    Name          : \1\n/' "$LAB/hosts" ;;
 gnt-node) sed 's/ up/:N:N/; s/ down/:N:Y/' "$LAB/hosts" ;;

@@ -9,6 +9,7 @@ use headroom::format::import::{
 
 use crate::answer::{Message, Refusal, messages, refusal};
 use crate::input;
+use crate::overrides::Overrides;
 
 /// The selected clusters of the input.
 pub enum Found {
@@ -19,8 +20,12 @@ pub enum Found {
 }
 
 /// The only cluster in these files, or the one with this name.
-pub fn one(files: &[PathBuf], wanted: Option<&str>) -> Result<Opened, Refusal> {
-    match find(files, wanted)? {
+pub fn one(
+    files: &[PathBuf],
+    wanted: Option<&str>,
+    overrides: &Overrides,
+) -> Result<Opened, Refusal> {
+    match find(files, wanted, overrides)? {
         Found::One(opened) => Ok(*opened),
         Found::Several(each) => {
             let names = labels(each.clusters.iter().map(|one| &one.cluster));
@@ -32,13 +37,36 @@ pub fn one(files: &[PathBuf], wanted: Option<&str>) -> Result<Opened, Refusal> {
 }
 
 /// Reads files, and returns all their clusters or the one with this name.
-pub fn find(files: &[PathBuf], wanted: Option<&str>) -> Result<Found, Refusal> {
+pub fn find(
+    files: &[PathBuf],
+    wanted: Option<&str>,
+    overrides: &Overrides,
+) -> Result<Found, Refusal> {
     let wanted: Vec<String> = wanted.into_iter().map(str::to_owned).collect();
-    find_in(input::read(files)?, &wanted)
+    find_in(input::read(files)?, &wanted, overrides)
 }
 
 /// The clusters with these names in files that were read; all of them if there is no name.
-pub fn find_in(files: Vec<File>, wanted: &[String]) -> Result<Found, Refusal> {
+pub fn find_in(
+    files: Vec<File>,
+    wanted: &[String],
+    overrides: &Overrides,
+) -> Result<Found, Refusal> {
+    let mut options = Options::default();
+    options.platform = overrides.platform.map(|(_, base)| base);
+    let mut found = open(files, wanted, &options)?;
+    overrides.apply(match &mut found {
+        Found::One(opened) => vec![opened],
+        Found::Several(each) => each
+            .clusters
+            .iter_mut()
+            .flat_map(|one| &mut one.opened)
+            .collect(),
+    })?;
+    Ok(found)
+}
+
+fn open(files: Vec<File>, wanted: &[String], options: &Options) -> Result<Found, Refusal> {
     if let Some((_, texts)) = plans_in(&files) {
         return choose(each_of(&texts), wanted);
     }
@@ -50,7 +78,7 @@ pub fn find_in(files: Vec<File>, wanted: &[String]) -> Result<Found, Refusal> {
         }
         Gathered::Plan(opened) => return Ok(Found::One(opened)),
     };
-    let each = open_each(&sources, &Options::default()).map_err(refusal)?;
+    let each = open_each(&sources, options).map_err(refusal)?;
     choose(each, wanted)
 }
 

@@ -11,6 +11,7 @@ use crate::clusters::cluster::{ClusterName, Clusters};
 use crate::facts::{Fact, Finding};
 use crate::headers::columns::Column;
 use crate::headers::header::RowKind;
+use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, VmGroup, Witness};
 use crate::problems::Problems;
 
@@ -39,6 +40,9 @@ pub(crate) struct HostRecord {
     pub(crate) noted: Noted,
     /// Whether VMs see a common generation of processors instead of the host's own; `None`: no list says it.
     pub(crate) hides_processor: Option<bool>,
+    pub(crate) platform: HostPlatform,
+    pub(crate) totals: HostTotals,
+    pub(crate) cpu_load: Option<CpuLoad>,
     pub(crate) findings: Vec<Finding>,
 }
 
@@ -110,6 +114,8 @@ pub(crate) struct ClusterRecord {
     pub(crate) says: String,
     /// Whether the management says how many slots there are.
     pub(crate) has_slots: bool,
+    /// The number of hosts that the management reports.
+    pub(crate) host_count: Option<u32>,
     /// What votes beside the nodes, if it says that.
     pub(crate) witness: Option<Witness>,
 }
@@ -220,6 +226,9 @@ impl From<HostGroup> for HostRecord {
             is_only_named: false,
             noted: Noted::default(),
             hides_processor: None,
+            platform: HostPlatform::default(),
+            totals: HostTotals::default(),
+            cpu_load: None,
             findings: Vec::new(),
         }
     }
@@ -250,7 +259,8 @@ impl From<VmGroup> for VmRecord {
 impl VmRecord {
     /// Puts the VM into a rule. Equal rules of VMs in one cluster are one rule.
     pub(crate) fn join_rule(&mut self, rule: PlacementRule) {
-        if !self.rules.contains(&rule) {
+        // Other repetitions are dropped when the plan is assembled, which keeps this linear.
+        if self.rules.last() != Some(&rule) {
             self.rules.push(rule);
         }
     }

@@ -71,6 +71,7 @@ pub fn plans() -> impl Strategy<Value = Plan> {
                 rules,
                 import_notes,
                 pacemaker: None,
+                platform_version: None,
             },
         )
 }
@@ -250,7 +251,7 @@ prop_compose! {
         power in select(vec![Power::Running, Power::Stopped]),
         priority in priorities(),
         current_hosts in vec(names(), 0..3),
-        possible_owners in vec(names(), 0..3),
+        (possible_owners, storage_hosts) in (vec(names(), 0..3), vec(names(), 0..2)),
         preferred_owners in vec(names(), 0..3),
         (anti_affinity, anti_affinity_by) in (option::of(names()), failure_units()),
         (affinity, affinity_by) in (option::of(names()), failure_units()),
@@ -264,7 +265,7 @@ prop_compose! {
             name, count, memory, memory_in_use, vcpus, cpu_reservation, memory_reservation,
             highly_available, power, priority, current_hosts, possible_owners,
             preferred_owners, anti_affinity, anti_affinity_by, affinity, affinity_by, host_bound, restarts_to_move,
-            migration_timeout_seconds,
+            migration_timeout_seconds, storage_hosts,
             workload, disk, disk_used, disks, copies_on, gpu_parts, contact, rules, ids,
             local_disks, disk_write_rate,
         }
@@ -294,9 +295,9 @@ prop_compose! {
         (shed, search_budget) in (option::of(sheds()), option::of(search_budgets())),
         (target, processor_compatibility, ha_enabled, two_node) in
             (option::of(percents()), any::<Option<bool>>(), any::<Option<bool>>(), any::<Option<bool>>()),
-        (scheduler, memory_basis, manager) in (
+        (scheduler, memory_basis, manager, cpu_load, cpu_load_vcpus, cpu_load_is_peak) in (
             option::of(select(Scheduler::ALL)), option::of(select(MemoryBasis::ALL)),
-            option::of(select(ClusterManager::ALL)),
+            option::of(select(ClusterManager::ALL)), option::of(megahertz()), small(), any::<Option<bool>>(),
         ),
         (quorum, witness, witness_place) in
             (option::of(quorum_rules()), option::of(witnesses()), option::of(witness_places())),
@@ -306,7 +307,7 @@ prop_compose! {
             vm_overhead, count_stopped, anti_affinity_is_hard, vms_per_host, failure_order,
             after_failure, failure_unit, shed, search_budget, quorum, witness,
             witness_place, target, processor_compatibility, ha_enabled, scheduler, memory_basis, two_node,
-            manager,
+            manager, cpu_load, cpu_load_vcpus, cpu_load_is_peak,
         }
     }
 }

@@ -124,6 +124,7 @@ impl Draw {
                 .map(|at| self.rule(at, has_places))
                 .collect(),
             pacemaker: None,
+            platform_version: None,
             import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2]))
                 .map(|_| self.note())
                 .collect(),
@@ -219,6 +220,7 @@ impl Draw {
             host_bound: is_placed && self.0.chance(4),
             restarts_to_move: self.0.chance(8),
             migration_timeout_seconds: None,
+            storage_hosts: Vec::new(),
             workload: Workload {
                 profile: self.pick(&[WorkloadProfile::General, WorkloadProfile::DatabaseWrite]),
                 dirty_rate: self.rate(),
@@ -330,6 +332,9 @@ impl Draw {
             scheduler: self.some(if schedulers.len() > 1 { 60 } else { 10 }, schedulers),
             memory_basis: self.some(15, &[MemoryBasis::Configured, MemoryBasis::Consumed]),
             manager: None,
+            cpu_load: None,
+            cpu_load_vcpus: None,
+            cpu_load_is_peak: None,
             two_node: self.some(8, &[true, false]),
         }
     }

@@ -27,6 +27,9 @@ impl Ask for CheckedHeadroom {
         let found = analysis.restart_headroom()?;
         let explanation = if analysis.answers()?.restart.state != RestartState::Pass {
             "The restart check does not pass even with the existing VMs.".to_owned()
+        } else if found.limit == Some(RestartLimit::CpuLoad) {
+            "More VMs would exceed the CPU capacity after a failure, at the measured load per vCPU."
+                .to_owned()
         } else if found.limit == Some(RestartLimit::Cpu) {
             format!(
                 "The scheduler still restarts every VM, but more would exceed {MAX_VCPUS_PER_CORE} vCPUs per core."

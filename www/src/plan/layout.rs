@@ -125,6 +125,9 @@ pub static PANELS: [Panel; 10] = [
             "policy.countStopped",
             "policy.vmsPerHost",
             "policy.targetPercent",
+            "policy.cpuLoadMhz",
+            "policy.cpuLoadVcpus",
+            "policy.cpuLoadIsPeak",
         ],
         prefix: None,
     },
@@ -265,6 +268,7 @@ fn vm_details() -> Headed<Path> {
         "vms[].disks",
         "vms[].localDisks",
         "vms[].copiesOn",
+        "vms[].storageHosts",
     ];
     let columns = Groups::Vms.columns();
     let named = [&columns[..], &general, &memory, &placement, &disks].concat();

@@ -46,7 +46,7 @@ pub fn hosts(page: Page<'_>) -> Html {
             <Card title="Cluster" class="cluster-card">
                 <div class="cols2">
                     { inputs.input(Field::Name, false) }
-                    <PlatformChoice platform={inputs.plan.platform} dispatch={page.dispatch.clone()} />
+                    <PlatformChoice chosen={inputs.plan.platform_key()} dispatch={page.dispatch.clone()} />
                 </div>
             </Card>
             <GroupTable groups={Groups::Hosts} {inputs} />

@@ -1,6 +1,6 @@
 //! The platform selector, grouped by family.
 
-use headroom::model::PlatformId;
+use headroom::model::{Platform, PlatformId};
 use yew::prelude::*;
 
 use super::field::{on_choice, use_chosen};
@@ -9,8 +9,8 @@ use crate::state::{Action, Field};
 /// The platform of a plan.
 #[derive(Properties, PartialEq)]
 pub struct PlatformChoiceProps {
-    /// The chosen one.
-    pub platform: PlatformId,
+    /// The key of the chosen platform or version.
+    pub chosen: &'static str,
     /// Edits of the plan.
     pub dispatch: Callback<Action>,
 }
@@ -19,7 +19,7 @@ pub struct PlatformChoiceProps {
 #[component]
 pub fn PlatformChoice(props: &PlatformChoiceProps) -> Html {
     let place = use_node_ref();
-    use_chosen(&place, props.platform.facts().key);
+    use_chosen(&place, props.chosen);
     let mut families: Vec<(&str, Vec<PlatformId>)> = Vec::new();
     for id in PlatformId::all() {
         let family = id.facts().family;
@@ -28,16 +28,15 @@ pub fn PlatformChoice(props: &PlatformChoiceProps) -> Html {
             _ => families.push((family, vec![id])),
         }
     }
-    let option = |id: &PlatformId| {
-        let facts = id.facts();
-        html! { <option value={facts.key} selected={*id == props.platform}>{ facts.name }</option> }
+    let option = |(key, facts): (&'static str, &Platform)| {
+        html! { <option value={key} selected={key == props.chosen}>{ facts.name }</option> }
     };
     html! {
         <div class="field platform">
             <label for="platform">{ "Platform" }</label>
             <select id="platform" ref={place} onchange={on_choice(Field::Platform, &props.dispatch)}>
                 { for families.iter().map(|(name, members)| html! {
-                    <optgroup label={*name}>{ for members.iter().map(option) }</optgroup>
+                    <optgroup label={*name}>{ for members.iter().flat_map(|id| id.choices()).map(option) }</optgroup>
                 }) }
             </select>
         </div>

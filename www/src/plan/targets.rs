@@ -57,6 +57,9 @@ pub fn settles(plan: &Plan, check: &Check) -> Option<Link> {
         CheckKind::Rules => ("Add rules", Target::View("affinity")),
         CheckKind::Ha if is_assumed => setting("Confirm HA", "policy.haEnabled"),
         CheckKind::Ha => ("Add a service", Target::View(layout::POLICY)),
+        CheckKind::Cpu if plan.policy.cpu_load.is_some() => {
+            setting("Check the load and the limit", "policy.cpuLoadMhz")
+        }
         CheckKind::Cpu => setting("Set a limit", "policy.vcpusPerCore"),
         CheckKind::Inventory => ("Import an export", NOTES),
     })
@@ -101,6 +104,12 @@ fn assumed_storage(plan: &Plan) -> Link {
 /// The causes are an unknown location of external storage or of a witness, and a pending rebuild.
 fn unconfirmed_storage(plan: &Plan) -> Link {
     const LOCATION: &str = "Set the storage location";
+    if plan
+        .storage_kinds()
+        .all(|kind| kind == StorageKind::NotTold)
+    {
+        return assumed_storage(plan);
+    }
     let others = plan.pools.iter().map(|pool| &pool.place);
     let places = std::iter::once(&plan.storage.place).chain(others);
     let mut pools = plan.storage_kinds().zip(places);

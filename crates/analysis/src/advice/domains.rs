@@ -74,7 +74,7 @@ impl Domains {
         let hosts_are_alike = !has_shared_place
             && !plan.vms.iter().any(|vm| {
                 vm.host_bound
-                    || !vm.possible_owners.is_empty()
+                    || !vm.usable_hosts().is_empty()
                     || !vm.preferred_owners.is_empty()
                     || vm.affinity_by != FailureUnit::Host
             });

@@ -3,7 +3,7 @@
 //! The remaining hosts must meet the target for capacity, quorum and storage. As for hosts to buy,
 //! the number is shown by a placement, and one more is proved infeasible. The placement also
 //! respects hard and soft anti-affinity rules, separates the nodes of services, and moves no
-//! running VM to an incompatible CPU. No check may fail or get worse.
+//! running VM to an incompatible CPU. No check may get worse, and none may be failed or unconfirmed now.
 
 mod constraints;
 mod services;
@@ -128,7 +128,10 @@ fn search(plan: &Plan, effort: Effort) -> Option<(Off, Option<Obstacle>)> {
             .concerns()
             .next()
             .filter(|_| summary.status == SummaryStatus::NotSafe);
-        let check = failed.or(worsened(&now, &summary)).cloned();
+        let check = failed
+            .or(worsened(&now, &summary))
+            .or(now.concerns().next())
+            .cloned();
         Some(check.map_or(Ok(then), Err))
     };
     let judge_end = |end: &Option<At>| {
@@ -307,7 +310,7 @@ fn choices(plan: &Plan) -> BTreeMap<String, usize> {
         };
         let with_copy: Vec<String> = with_copy.into_iter().collect();
         let with_gpu: &[String] = if vm.gpu_parts > 0 { &with_gpu } else { &[] };
-        for hosts in [vm.possible_owners.as_slice(), &with_copy, with_gpu] {
+        for hosts in [&*vm.usable_hosts(), &with_copy, with_gpu] {
             for host in hosts {
                 let least = fewest.entry(host.clone()).or_insert(usize::MAX);
                 *least = hosts.len().min(*least);

@@ -64,9 +64,24 @@ impl Analysis<'_> {
     /// The fewest restart preferences with which the platform's scheduler succeeds after any single
     /// host failure. They cover each of [`Analysis::preference_schedulers`]. Each call searches again.
     pub fn restart_preferences(&self) -> Option<Preferences> {
+        self.preferences_with_schedulers().map(|(found, _)| found)
+    }
+
+    /// The preferences, and the schedulers that they are for. If none suit all of
+    /// [`Analysis::preference_schedulers`], they are for the scheduler that the verdict assumes.
+    pub fn preferences_with_schedulers(&self) -> Option<(Preferences, Vec<Scheduler>)> {
+        let modes = self.preference_schedulers();
+        let found = self.preferences_for(&modes)?;
+        if found.unresolved.is_empty() || modes.len() == 1 {
+            return Some((found, modes));
+        }
+        let assumed = vec![effective(self.plan()).scheduler];
+        Some((self.preferences_for(&assumed)?, assumed))
+    }
+
+    fn preferences_for(&self, modes: &[Scheduler]) -> Option<Preferences> {
         let (plan, answers, effort) = (self.plan(), self.answers()?, self.effort());
         let (cluster, placement) = (&answers.cluster, &answers.placement);
-        let modes = self.preference_schedulers();
         if modes.len() == 1 {
             return Some(restart_preferences(plan, cluster, placement, effort));
         }
@@ -75,12 +90,16 @@ impl Analysis<'_> {
         loop {
             let before = all.list.len();
             all.unresolved.clear();
-            for mode in &modes {
+            for mode in modes {
                 let mut variant = with_preferences(plan, cluster, &all.list);
                 variant.policy.scheduler = Some(*mode);
                 let pinned = validate::check(&variant).cluster?;
                 let found = restart_preferences(&variant, &pinned, placement, effort);
                 all.list.extend(found.list);
+                // They are the same in every mode, and the first search finds them all.
+                if all.restrictions.is_empty() {
+                    all.restrictions = found.restrictions;
+                }
                 all.unresolved.extend(found.unresolved);
             }
             if all.list.len() == before {

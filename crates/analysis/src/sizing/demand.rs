@@ -1,10 +1,9 @@
 //! Lower bounds on the number of hosts, from the sums of demand.
 
 use super::limit::{Resource, resource_of};
-use crate::assess::checks::cpu::MAX_VCPUS_PER_CORE;
+use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, uses_default_ratio};
 use crate::cluster::{Cluster, Dimension};
 use crate::model::Plan;
-use crate::settings::PolicyInForce;
 
 /// Host counts below which the sums of demand cannot fit. All hosts of `cluster` are identical.
 pub(super) fn by_demand(plan: &Plan, cluster: &Cluster) -> Vec<(Resource, u64)> {
@@ -27,8 +26,21 @@ pub(super) fn by_demand(plan: &Plan, cluster: &Cluster) -> Vec<(Resource, u64)> 
         .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
         .sum();
     let cores = plan.hosts.first().map_or(1, |host| u64::from(host.cores));
-    let has_limit = PolicyInForce::of(plan).vcpus_per_core.value.is_some();
     let by_ratio = failures + vcpus.div_ceil(cores * MAX_VCPUS_PER_CORE);
-    let by_ratio = (!has_limit).then_some((Resource::Cpu, by_ratio));
-    by_dimension.into_iter().chain(by_ratio).collect()
+    let by_ratio = uses_default_ratio(plan).then_some((Resource::Cpu, by_ratio));
+    let each = plan
+        .hosts
+        .first()
+        .map_or(1, |host| host.clock.times(cores).mhz().max(1));
+    let by_load = plan.cpu_load_of(vcpus).map(|load| {
+        (
+            Resource::Cpu,
+            failures.saturating_add(load.mhz().div_ceil(each)),
+        )
+    });
+    by_dimension
+        .into_iter()
+        .chain(by_ratio)
+        .chain(by_load)
+        .collect()
 }

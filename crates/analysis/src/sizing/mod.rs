@@ -152,6 +152,7 @@ pub fn size_with_progress(
     let policy = PolicyInForce::of(&workload.plan);
     let counted = || workload.plan.vms.iter().filter(|vm| counts(&policy, vm));
     let memory = counted().map(|vm| running_memory(&policy, vm).times(vm.count.into()));
+    let caveats = platform_caveats(&options);
     Ok(Sizing {
         vms: counted().map(|vm| u64::from(vm.count)).sum(),
         memory: memory.fold(Memory::ZERO, Memory::plus),
@@ -160,8 +161,27 @@ pub fn size_with_progress(
             .sum(),
         tolerate: policy.tolerate.value,
         options,
-        assumptions: workload.assumptions,
+        assumptions: [workload.assumptions, caveats].concat(),
     })
+}
+
+/// What the vendors ask for beyond the checks.
+///
+/// Sources: XCP-ng's `docs/management/ha.md`, and Microsoft's ODIN sizer.
+fn platform_caveats(options: &[SizingOption]) -> Vec<String> {
+    let plans = || {
+        options
+            .iter()
+            .flat_map(|option| &option.design)
+            .flat_map(|design| &design.clusters)
+    };
+    let has_pair = plans().any(|plan| plan.platform == PlatformId::XcpNg && plan.host_count() == 2);
+    let has_bridge = plans().any(|plan| plan.platform == PlatformId::AzureLocal);
+    let caveats = [
+has_pair.then_some("XCP-ng strongly recommends at least three hosts for HA, even if the VMs fit on two."),
+has_bridge.then_some("Azure Local also runs a resource bridge VM (8 GB, 4 vCPUs), which counts only if you list it."),
+];
+    caveats.into_iter().flatten().map(str::to_owned).collect()
 }
 
 fn design(found: Vec<Found>, workload: &workload::Workload) -> Result<Design, Problem> {

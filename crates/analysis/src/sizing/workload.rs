@@ -15,7 +15,7 @@ use crate::model::{
     Power, Protection, RuleKind, StorageKind, VmGroup, VmMemory, fresh_name, member_name,
 };
 use crate::settings::PolicyInForce;
-use crate::units::{Memory, Percent};
+use crate::units::{Megahertz, Memory, Percent};
 
 /// The VMs to size for.
 pub(super) struct Workload {
@@ -30,6 +30,7 @@ pub(super) fn extract(sources: &[Plan], request: &Request) -> Result<Workload, P
     let first = sources.first().ok_or_else(no_vms)?;
     let mut plan = Plan::empty("New cluster", first.platform);
     plan.policy = demand_policy(&first.policy, request);
+    plan.platform_version = first.effective_version();
     plan.costs.processors = first.costs.processors;
     if let Some(kind) = first
         .storage
@@ -61,6 +62,7 @@ pub(super) fn extract(sources: &[Plan], request: &Request) -> Result<Workload, P
             "No VM is protected by HA today. All are protected in the new cluster.".to_owned(),
         );
     }
+    assumptions.extend(carry_cpu_load(&mut plan, sources));
     assumptions.extend(grow(&mut plan, request)?);
     assumptions.extend(policy_assumptions(&plan, request));
     let notes = sources.iter().flat_map(|source| &source.import_notes);
@@ -81,6 +83,31 @@ pub(super) fn extract(sources: &[Plan], request: &Request) -> Result<Workload, P
         gaps,
         assumptions,
     })
+}
+
+/// Adds up the measured CPU load of the sources. The VMs of a source without one get the average.
+fn carry_cpu_load(plan: &mut Plan, sources: &[Plan]) -> Option<String> {
+    let (mut load, mut vcpus) = (0_u64, 0_u64);
+    for source in sources {
+        let running = source.running_vcpus();
+        if let Some(own) = source.cpu_load_of(running) {
+            (load, vcpus) = (
+                load.saturating_add(own.mhz()),
+                vcpus.saturating_add(running),
+            );
+        }
+    }
+    let each = load.checked_div(vcpus)?;
+    let is_peak = sources
+        .iter()
+        .all(|source| source.policy.cpu_load_is_peak == Some(true));
+    plan.set_cpu_load(Megahertz::new(load), is_peak);
+    plan.policy.cpu_load_vcpus = u32::try_from(vcpus).ok();
+    let kind = if is_peak { "a peak" } else { "a snapshot" };
+    let clock = HostGroup::new("", Memory::ZERO, 1).clock;
+    Some(format!(
+        "The measured CPU load of {each} MHz per vCPU ({kind}) fits after the failures, on cores of {clock}."
+    ))
 }
 
 fn too_many() -> Problem {
@@ -183,10 +210,7 @@ fn ignored(sources: &[Plan], stopped: u64) -> Vec<String> {
         )
     });
     let tied = affected(&|vm| {
-        vm.host_bound
-            || vm.local_disks
-            || !vm.possible_owners.is_empty()
-            || !vm.copies_on.is_empty()
+        vm.host_bound || vm.local_disks || !vm.usable_hosts().is_empty() || !vm.copies_on.is_empty()
     });
     let tied = tied.map(|vms| format!("Restrictions to present hosts are ignored for {vms}."));
     let gpus = affected(&|vm| vm.gpu_parts > 0)
@@ -248,7 +272,7 @@ fn policy_assumptions(plan: &Plan, request: &Request) -> Vec<String> {
     let utilization = request.max_utilization.map(|share| {
         format!("No host uses more than {share} of its memory, even after the failures.")
     });
-    let ratio = plan.policy.vcpus_per_core.is_none().then(|| {
+    let ratio = (plan.policy.vcpus_per_core.is_none() && plan.policy.cpu_load_is_peak.is_none()).then(|| {
         format!("There are at most {MAX_VCPUS_PER_CORE} vCPUs per core after the failures, unless the platform has a limit.")
     });
     let general = [

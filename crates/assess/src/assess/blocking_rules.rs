@@ -144,8 +144,8 @@ fn rules(plan: &Plan) -> Vec<VmRule> {
         let groups = [
             vm.host_bound.then_some(VmRule::HostBound),
             (!vm.copies_on.is_empty()).then_some(VmRule::CopiesOn),
-            (!vm.possible_owners.is_empty())
-                .then(|| VmRule::PossibleOwners(vm.possible_owners.clone())),
+            (!vm.usable_hosts().is_empty())
+                .then(|| VmRule::PossibleOwners(vm.usable_hosts().into_owned())),
         ];
         for rule in groups.into_iter().flatten() {
             rules.insert_full(rule);
@@ -177,8 +177,9 @@ impl VmRule {
                     vm.anti_affinity = None;
                 }
                 VmRule::Affinity(name) if vm.affinity.as_ref() == Some(name) => vm.affinity = None,
-                VmRule::PossibleOwners(hosts) if vm.possible_owners == *hosts => {
+                VmRule::PossibleOwners(hosts) if *vm.usable_hosts() == **hosts => {
                     vm.possible_owners.clear();
+                    vm.storage_hosts.clear();
                 }
                 VmRule::HostBound => vm.host_bound = false,
                 VmRule::CopiesOn => {

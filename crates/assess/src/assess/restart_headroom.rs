@@ -5,7 +5,7 @@
 //! early.
 
 use super::Answers;
-use super::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores};
+use super::checks::cpu::{MAX_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores, vcpus_by_load};
 use crate::cluster::sizing::vm_overhead;
 use crate::cluster::{Dimension, HostIndex, Priority, Unit, UnitIndex, Vm, VmIndex, probe_vm};
 use crate::model::{Plan, VmGroup};
@@ -38,6 +38,8 @@ pub enum RestartLimit {
     Cpu,
     /// More VMs fit only if existing ones move, or were not counted.
     Placement,
+    /// The measured CPU load.
+    CpuLoad,
 }
 
 impl Answers {
@@ -53,12 +55,15 @@ impl Answers {
         let policy = PolicyInForce::of(plan);
         let probe = probe_vm(plan, &policy);
         let (vcpus, cores) = vcpus_and_cores(plan, &self.cluster);
-        let by_cpu = match policy.vcpus_per_core.value {
-            None if cores > 0 => {
-                (cores * MAX_VCPUS_PER_CORE).saturating_sub(vcpus) / u64::from(probe.vcpus.max(1))
-            }
-            _ => u64::MAX,
+        let new_vms = |most: Option<u64>| {
+            most.filter(|_| cores > 0).map_or(u64::MAX, |most| {
+                most.saturating_sub(vcpus) / u64::from(probe.vcpus.max(1))
+            })
         };
+        let by_load = new_vms(vcpus_by_load(plan, &self.cluster));
+        let by_cpu = by_load.min(new_vms(
+            uses_default_ratio(plan).then_some(cores * MAX_VCPUS_PER_CORE),
+        ));
         let most = by_cpu.min(self.headroom.at_least.min(MAX_VMS).into());
         let homes = self.homes_for_new_vms(most as usize);
 
@@ -112,7 +117,9 @@ impl Answers {
             };
             (!fits).then_some(RestartLimit::Placement)
         };
-        let mut limit = if homes.len() as u64 == by_cpu {
+        let mut limit = if homes.len() as u64 == by_load {
+            RestartLimit::CpuLoad
+        } else if homes.len() as u64 == by_cpu {
             RestartLimit::Cpu
         } else {
             RestartLimit::Placement

@@ -90,6 +90,21 @@ impl Simulator {
         (effect.is_exact || !effect.displaced.is_empty()).then_some(effect)
     }
 
+    /// Whether this failure goes wrong in only some versions of a platform whose version is unknown.
+    pub(crate) fn depends_on_version(
+        &self,
+        cluster: &Cluster,
+        placement: &Placement,
+        failed: &[HostIndex],
+    ) -> bool {
+        let succeeds = |counts: bool| {
+            let mut known = self.clone();
+            known.counts_unmanaged = Some(counts);
+            known.predict(cluster, placement, failed).succeeds()
+        };
+        self.counts_unmanaged.is_none() && succeeds(true) != succeeds(false)
+    }
+
     /// Checks every failure that the plan must tolerate.
     pub fn check(&self, cluster: &Cluster, placement: &Placement) -> RestartCheck {
         self.check_within(cluster, placement, cluster.failures, MAX_STEPS_FOR_WORST)
@@ -104,6 +119,15 @@ impl Simulator {
     /// Whether [`Simulator::check`] passes. This is faster if it does not.
     pub fn passes(&self, cluster: &Cluster, placement: &Placement) -> bool {
         self.check_up_to(cluster, placement, cluster.failures).state == RestartState::Pass
+    }
+
+    /// Whether the policy lets VMs be shut down, but the platform does not do that by itself.
+    pub(crate) fn needs_manual_shutdowns(&self, cluster: &Cluster) -> bool {
+        !self.preempts
+            && cluster
+                .vms
+                .iter()
+                .any(|vm| vm.sheddable && vm.unit.is_some())
     }
 
     fn check_within(
@@ -125,8 +149,9 @@ impl Simulator {
             let engine = Engine::new(Layout::new(self, cluster, placement, placement));
             run.all_failures(&engine, failures);
         }
-        // Moves after a failure, which the plan permits, may free capacity that no scheduler finds.
-        let is_final = cluster.after_failure == AfterFailure::RestartOnly;
+        // Moves or shutdowns after a failure, which the plan permits, may free capacity that no scheduler finds.
+        let is_final = cluster.after_failure == AfterFailure::RestartOnly
+            && !self.needs_manual_shutdowns(cluster);
         let state = match run.evidence {
             Evidence::NothingToRestart | Evidence::Guarantee | Evidence::Simulation => {
                 RestartState::Pass

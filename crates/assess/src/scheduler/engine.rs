@@ -90,8 +90,15 @@ impl<'a> Engine<'a> {
         let proxmox = |scores: &[Score]| {
             let mut models = Vec::new();
             for ranks in rankings() {
-                let managers = scores.iter().map(|by| Manager::new(&layout, *by, ranks));
-                models.extend(managers.map(Model::Proxmox));
+                let known = layout.simulator.counts_unmanaged;
+                // The dynamic mode is newer than the counting of guests outside HA.
+                let known = known.or(scores.contains(&Score::Measured).then_some(true));
+                for counts in known.map_or(vec![true, false], |counts| vec![counts]) {
+                    let managers = scores
+                        .iter()
+                        .map(|by| Manager::new(&layout, *by, ranks, counts));
+                    models.extend(managers.map(Model::Proxmox));
+                }
             }
             models
         };
@@ -104,7 +111,7 @@ impl<'a> Engine<'a> {
             Scheduler::ProxmoxStatic => proxmox(&[Score::Configured]),
             Scheduler::ProxmoxDynamic => proxmox(&[Score::Measured, Score::Configured]),
             Scheduler::Xapi => vec![Model::Xapi],
-            Scheduler::FewestGroups => {
+            Scheduler::FewestGroups if !layout.omits_preferences => {
                 Vec::from([Order::Plan, Order::SmallestFirst].map(Model::FewestGroups))
             }
             // The guarantee assumes that running VMs stay, which Pacemaker does not promise.
@@ -187,11 +194,17 @@ impl<'a> Engine<'a> {
         let mut failure: Option<Box<Prediction>> = None;
         let (mut some_succeed, mut is_exact) = (false, true);
         for model in &self.models {
-            if let Model::Any = model {
-                match guarantee::decide(&self.layout, failed, is_sequence, budget) {
+            let guarantee = match model {
+                Model::Any => Some(guarantee::decide(&self.layout, failed, is_sequence, budget)),
+                Model::Xapi => xapi::decide_best_effort(&self.layout, failed, budget),
+                _ => None,
+            };
+            if let Some(guarantee) = guarantee {
+                match guarantee {
                     Guarantee::Holds => some_succeed = true,
                     Guarantee::Broken(order) => return Judgment::MayFail(order),
                     Guarantee::Undecided => return Judgment::OverBudget,
+                    Guarantee::DependsOnPreferences => return Judgment::NotModeled,
                 }
                 continue;
             }

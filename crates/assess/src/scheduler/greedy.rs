@@ -12,6 +12,7 @@ pub(super) enum HostRule {
 }
 
 /// The state of the surviving hosts while VMs restart.
+#[derive(Clone)]
 pub(super) struct Restarting<'a> {
     layout: &'a Layout<'a>,
     failed: &'a [HostIndex],
@@ -31,6 +32,11 @@ impl<'a> Restarting<'a> {
             counts: layout.counts.clone(),
             decisions: Vec::new(),
         }
+    }
+
+    /// Whether no VM has been left down so far.
+    pub(super) fn has_started_all(&self) -> bool {
+        self.decisions.iter().all(|(_, host)| host.is_some())
     }
 
     /// Whether a batch would violate a soft rule on a host.
@@ -61,7 +67,8 @@ impl<'a> Restarting<'a> {
         }
     }
 
-    fn start_by(&mut self, batch: &RestartBatch, rule: HostRule) {
+    /// Starts a batch on its preferred host, or else on the one that a rule selects.
+    pub(super) fn start_by(&mut self, batch: &RestartBatch, rule: HostRule) {
         let host = self.preferred_host(batch).or_else(|| {
             let hosts = self.hard.open_hosts();
             let fitting = hosts.filter(|host| self.hard.accepts(&batch.claim, *host));

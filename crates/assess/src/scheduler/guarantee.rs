@@ -18,6 +18,8 @@ use crate::cluster::{Cluster, Dimension, HostIndex, Rooms, Size};
 pub(super) enum Guarantee {
     Holds,
     Broken(Box<Prediction>),
+    /// An order strands a VM, but preferred hosts may keep the platform from taking it.
+    DependsOnPreferences,
     Undecided,
 }
 
@@ -97,12 +99,22 @@ pub(super) fn decide(
     let by_priority = layout.simulator.orders_by_priority && !is_sequence;
     let mut lost = layout.lost(failed);
     let pinned = (!is_sequence).then(|| start_pinned(layout, failed, &mut lost));
-    let mut state = pinned
+    let state = pinned
         .flatten()
         .unwrap_or_else(|| Restarting::new(layout, failed));
+    decide_from(state, lost, by_priority, budget)
+}
+
+/// Decides the guarantee for the VMs in `lost`, once those of `state` have started.
+pub(super) fn decide_from(
+    mut state: Restarting,
+    mut lost: Vec<&RestartBatch>,
+    by_priority: bool,
+    budget: &mut Budget,
+) -> Guarantee {
     let mut required = lost.clone();
     required.retain(|batch| batch.is_required);
-    let hosts = layout.cluster.hosts.len();
+    let hosts = state.hard.cluster().hosts.len();
     if budget.spend(hosts + required.len()).is_none() {
         return Guarantee::Undecided;
     }
@@ -130,6 +142,7 @@ pub(super) fn decide(
         let Some(choices) = found else { continue };
         // The search ignores preferences, so its order may be one that the platform never takes.
         let mut is_possible = true;
+        let before = (state.clone(), lost.clone());
         for (rival, host) in rivals.iter().zip(choices).filter(|(_, to)| to.is_some()) {
             is_possible &= state
                 .preferred_host(rival)
@@ -139,13 +152,13 @@ pub(super) fn decide(
         }
         sort_by_key(&mut lost, |batch| (rank(batch), batch.unit != victim.unit));
         if !is_possible {
-            (state, lost) = (Restarting::new(layout, failed), layout.lost(failed));
+            (state, lost) = before;
             sort_by_key(&mut lost, |batch| (rank(batch), batch.memory()));
         }
         let mut prediction = state.finish(&lost, HostRule::MostFreeMemory);
         prediction.kind = PredictionKind::StrandingOrder;
         if prediction.succeeds() {
-            return Guarantee::Undecided;
+            return Guarantee::DependsOnPreferences;
         }
         return Guarantee::Broken(Box::new(prediction));
     }

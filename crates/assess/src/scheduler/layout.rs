@@ -30,7 +30,7 @@ pub(super) struct Layout<'a> {
     pub(super) placement: &'a Placement,
     /// The placement before any earlier failure.
     pub(super) original: &'a Placement,
-    /// Free capacity under the hard rules. VMs that may be shut down take none.
+    /// Free capacity under the hard rules. VMs that the platform would shut down take none.
     pub(super) hard: Rooms<'a>,
     /// The same under all rules. `None`: every rule is hard.
     pub(super) soft: Option<Rooms<'a>>,
@@ -40,6 +40,8 @@ pub(super) struct Layout<'a> {
     pub(super) counts: Vec<u32>,
     /// What restarts when each host fails, in the order of the plan.
     pub(super) batches: Vec<Vec<RestartBatch<'a>>>,
+    /// Whether some preferred owners are left out, because the order in which they are tried is unknown.
+    pub(super) omits_preferences: bool,
 }
 
 impl<'a> Layout<'a> {
@@ -61,6 +63,7 @@ impl<'a> Layout<'a> {
             sheddable: vec![Size::ZERO; hosts],
             counts: vec![0; hosts],
             batches: vec![Vec::new(); hosts],
+            omits_preferences: false,
         };
         if simulator.admits_by_reservation {
             for host in cluster.hosts_in_service() {
@@ -94,7 +97,7 @@ impl<'a> Layout<'a> {
             let vm = &cluster.vms[*index];
             self.counts[host] += 1;
             let running = self.running_demand(*index);
-            if vm.sheddable {
+            if vm.sheddable && self.simulator.preempts {
                 self.sheddable[host] += running;
             } else {
                 kept += running;
@@ -106,6 +109,11 @@ impl<'a> Layout<'a> {
                     preferred = self.simulator.preferred(vm);
                 }
             }
+        }
+        if self.simulator.may_rotate_preferences
+            && preferred.first().is_some_and(|first| *first != host)
+        {
+            (preferred, self.omits_preferences) = (&[], true);
         }
         let with_demand = |demand: Size, rules: &Claim| Claim {
             demand,
@@ -180,10 +188,20 @@ impl<'a> Layout<'a> {
     /// Whether some VM has several preferred hosts in addition to its own. A plan does not specify
     /// whether they are ranked or equal.
     pub(super) fn has_preference_lists(&self) -> bool {
-        self.cluster.host_indices().any(|host| {
-            let others =
-                |batch: &RestartBatch| batch.preferred.iter().filter(|to| **to != host).count();
-            self.batches[host].iter().any(|batch| others(batch) > 1)
-        })
+        (0..)
+            .map(VmIndex)
+            .zip(&self.cluster.vms)
+            .any(|(index, vm)| {
+                // Proxmox VE also applies the preferences of stopped guests.
+                let applies =
+                    !self.simulator.is_pacemaker || (vm.unit.is_some() && self.is_managed(index));
+                let home = self.host_of(index).or(vm.home);
+                let others = self
+                    .simulator
+                    .preferred(vm)
+                    .iter()
+                    .filter(|to| Some(**to) != home);
+                applies && others.count() > 1
+            })
     }
 }

@@ -25,6 +25,8 @@ pub struct Prediction {
     pub shortfall: Option<Stranded>,
     /// Running VMs of surviving hosts that are stopped and booted again, each with its host afterward.
     pub rebooted: Vec<(VmIndex, HostIndex)>,
+    /// VMs that stay down because the scheduler sends them to a host without their disks, with that host.
+    pub misplaced: Vec<(VmIndex, HostIndex)>,
     /// Pairs of a VM and another one that must have started before it.
     pub waits: Vec<(VmIndex, VmIndex)>,
     /// Whether it succeeds or goes wrong however ties are broken, even if the hosts may differ.
@@ -140,6 +142,7 @@ impl Prediction {
             stranded,
             shortfall,
             rebooted: Vec::new(),
+            misplaced: Vec::new(),
             waits: Vec::new(),
             holds_for_all_ties: false,
         }
@@ -148,6 +151,14 @@ impl Prediction {
     /// Whether every VM that must run does, within the plan's memory limit.
     pub fn succeeds(&self) -> bool {
         self.stranded.is_empty() && self.overcommitted.is_empty()
+    }
+
+    /// The host without its disks to which the scheduler sends a VM.
+    pub fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
+        self.misplaced
+            .iter()
+            .find(|(other, _)| *other == vm)
+            .map(|(_, host)| *host)
     }
 
     /// The running VMs that are stopped and booted again without changing their host.

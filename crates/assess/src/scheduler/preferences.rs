@@ -4,11 +4,12 @@
 //! For each failure that goes wrong, VMs are pinned to their hosts in Headroom's own restart plan,
 //! the largest first, until the simulation succeeds. Pins that are not needed are then removed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::budget::Budget;
 use super::engine::{Engine, Judgment};
 use super::layout::Layout;
+use super::restrictions::{self, Restriction};
 use super::simulator::Simulator;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
@@ -41,6 +42,26 @@ pub struct Preferences {
     pub list: Vec<Preference>,
     /// The hosts whose failure is still not confirmed to succeed.
     pub unresolved: Vec<HostIndex>,
+    /// The rules that keep VMs on the hosts that have their disks. The preferences rely on them.
+    pub restrictions: Vec<Restriction>,
+}
+
+impl Preferences {
+    /// The number of VMs that get a preference or a restriction.
+    pub fn vm_count(&self) -> usize {
+        let restricted = self.restrictions.iter().map(|rule| rule.vm);
+        self.list
+            .iter()
+            .map(|pin| pin.vm)
+            .chain(restricted)
+            .collect::<BTreeSet<_>>()
+            .len()
+    }
+
+    /// Like [`with_preferences`], and with the restrictions as possible owners.
+    pub fn applied_to(&self, plan: &Plan, cluster: &Cluster) -> Plan {
+        with_owners(plan, cluster, &self.list, &self.restrictions)
+    }
 }
 
 /// Finds restart preferences for every single host failure. VMs that already have preferred owners
@@ -52,10 +73,18 @@ pub fn restart_preferences(
     effort: Effort,
 ) -> Preferences {
     let mut search = Search::new(plan, cluster, placement);
+    let restrictions = restrictions::find(plan, &search.simulator, cluster, placement);
+    for rule in &restrictions {
+        search.simulator.guests[rule.vm].rule_hosts = Some(rule.hosts.clone());
+    }
     let mut unresolved = search.failing_hosts();
     if !search.simulator.honors_preferences {
         let list = Vec::new();
-        return Preferences { list, unresolved };
+        return Preferences {
+            list,
+            unresolved,
+            restrictions,
+        };
     }
     let mut list: Vec<Preference> = Vec::new();
     // A Pacemaker preference changes the order of resources, and so may affect another failure.
@@ -81,7 +110,11 @@ pub fn restart_preferences(
         unresolved = search.failing_hosts();
     }
     sort_by_key(&mut list, |pin| pin.vm);
-    Preferences { list, unresolved }
+    Preferences {
+        list,
+        unresolved,
+        restrictions,
+    }
 }
 
 fn can_pin(plan: &Plan, cluster: &Cluster, index: VmIndex) -> bool {
@@ -207,11 +240,30 @@ impl<'a> Search<'a> {
 /// The plan with these preferences as preferred owners: the present host, then the restart host.
 /// Groups are split into single VMs where needed. VMs and hosts keep their indices.
 pub fn with_preferences(plan: &Plan, cluster: &Cluster, preferences: &[Preference]) -> Plan {
-    let mut owners: BTreeMap<(usize, u32), Vec<String>> = BTreeMap::new();
+    with_owners(plan, cluster, preferences, &[])
+}
+
+/// The new owners of one VM. `None`: they stay as they are.
+#[derive(Default)]
+struct Owners {
+    preferred: Option<Vec<String>>,
+    possible: Option<Vec<String>>,
+}
+
+fn with_owners(
+    plan: &Plan,
+    cluster: &Cluster,
+    preferences: &[Preference],
+    restrictions: &[Restriction],
+) -> Plan {
+    let mut owners: BTreeMap<(usize, u32), Owners> = BTreeMap::new();
+    let key = |vm: VmIndex| (cluster.vms[vm].group, cluster.vms[vm].member);
+    let names = |hosts: &[HostIndex]| hosts.iter().map(|host| cluster.host_name(*host)).collect();
     for pin in preferences {
-        let vm = &cluster.vms[pin.vm];
-        let hosts = [pin.home, pin.restart].map(|host| cluster.host_name(host));
-        owners.insert((vm.group, vm.member), hosts.into());
+        owners.entry(key(pin.vm)).or_default().preferred = Some(names(&[pin.home, pin.restart]));
+    }
+    for rule in restrictions {
+        owners.entry(key(rule.vm)).or_default().possible = Some(names(&rule.hosts));
     }
     let mut changed = plan.clone();
     changed.vms.clear();
@@ -223,13 +275,18 @@ pub fn with_preferences(plan: &Plan, cluster: &Cluster, preferences: &[Preferenc
         let name = |member: u32| member_name(&group.name, group.count, member);
         changed.vms.extend((0..group.count).map(|member| {
             let own = |text: Option<&str>| text.map(str::to_owned).into_iter().collect();
-            let preferred = owners.get(&(at, member));
+            let new = owners.remove(&(at, member)).unwrap_or_default();
             VmGroup {
                 name: name(member),
                 count: 1,
                 current_hosts: own(group.current_host(member)),
                 ids: own(group.id(member)),
-                preferred_owners: preferred.unwrap_or(&group.preferred_owners).clone(),
+                preferred_owners: new
+                    .preferred
+                    .unwrap_or_else(|| group.preferred_owners.clone()),
+                possible_owners: new
+                    .possible
+                    .unwrap_or_else(|| group.possible_owners.clone()),
                 ..group.clone()
             }
         }));

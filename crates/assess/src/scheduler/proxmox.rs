@@ -2,7 +2,9 @@
 //!
 //! Services are taken in the order of their ids, without priorities. Rules select the candidate
 //! nodes, the best score wins, and ties go to the first node name. No mode checks whether the VM
-//! fits. Source: pve-ha-manager 5.2.0, `src/PVE/HA/Manager.pm`.
+//! fits, or whether the node has its disks. Source: pve-ha-manager 5.2.0, `src/PVE/HA/Manager.pm`.
+
+mod rules;
 
 use std::collections::BTreeMap;
 
@@ -10,7 +12,8 @@ use super::layout::Layout;
 use super::prediction::Prediction;
 use super::topsis::{self, Shares};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Claim, Dimension, HostIndex, Rooms, UnitIndex, VmIndex};
+use crate::cluster::{Dimension, HostIndex, Rooms, VmIndex};
+use rules::Rules;
 
 /// What the score of a node is based on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,12 +40,18 @@ pub(super) struct Manager {
     /// Whether a VM's preferred nodes have different priorities.
     ranks_preferences: bool,
     usage: Vec<Usage>,
+    rules: Rules,
     /// The HA services of each node. Stopped ones are recovered too, and count for one round.
     services: Vec<Vec<VmIndex>>,
 }
 
 impl Manager {
-    pub(super) fn new(layout: &Layout, score: Score, ranks_preferences: bool) -> Manager {
+    pub(super) fn new(
+        layout: &Layout,
+        score: Score,
+        ranks_preferences: bool,
+        counts_unmanaged: bool,
+    ) -> Manager {
         let hosts = layout.cluster.hosts.len();
         let mut usage = vec![Usage::default(); hosts];
         let mut services = vec![Vec::new(); hosts];
@@ -54,7 +63,7 @@ impl Manager {
             if layout.is_managed(index) {
                 services[host].push(index);
             }
-            if !vm.is_stopped {
+            if !vm.is_stopped && (counts_unmanaged || layout.is_managed(index)) {
                 let (guest, usage) = (layout.simulator.guest(vm), &mut usage[host]);
                 usage.guests += 1;
                 if score == Score::Measured {
@@ -69,6 +78,7 @@ impl Manager {
             score,
             ranks_preferences,
             usage,
+            rules: Rules::new(layout),
             services,
         }
     }
@@ -87,73 +97,94 @@ impl Manager {
         let mut soft = layout.soft.as_ref().map(|soft| soft.after_loss_of(failed));
         let online: Vec<HostIndex> = hard.open_hosts().collect();
         let mut usage = self.usage.clone();
-        let mut groups: BTreeMap<UnitIndex, Option<HostIndex>> = BTreeMap::new();
-        let mut decisions = Vec::with_capacity(queue.len());
+        let mut recovered: BTreeMap<VmIndex, HostIndex> = BTreeMap::new();
+        let (mut decisions, mut misplaced) = (Vec::with_capacity(queue.len()), Vec::new());
+        let mut is_exact = true;
         for index in queue {
             let vm = &cluster.vms[index];
-            // The manager applies the rules of each member to its whole affinity group.
-            let group = vm.unit.filter(|unit| cluster.unit(*unit).vms.len() > 1);
-            let claim = group.map_or(&vm.claim, |unit| &cluster.kind_of(unit).running);
-            let preferred = group.map_or(simulator.preferred(vm), |unit| {
-                let members = cluster.unit(unit).vms.iter();
-                let mut lists = members.map(|vm| simulator.preferred(&cluster.vms[*vm]));
-                lists.find(|list| !list.is_empty()).unwrap_or_default()
-            });
-            let host = match group.and_then(|unit| groups.get(&unit)) {
-                Some(host) => *host,
-                None => {
-                    let mut nodes = self.candidates(&hard, &online, claim, preferred);
-                    if let Some(soft) = &soft
-                        && nodes.iter().any(|host| soft.is_legal(claim, *host))
-                    {
-                        nodes.retain(|host| soft.is_legal(claim, *host));
-                    }
-                    let host = self.best(layout, &usage, &online, &nodes, index);
-                    if let (Some(host), Some(_)) = (host, vm.unit) {
-                        for rooms in std::iter::once(&mut hard).chain(&mut soft) {
-                            rooms.put(claim, host, 1);
-                        }
-                    }
-                    groups.extend(group.map(|unit| (unit, host)));
-                    host
-                }
+            let node_of = |other: VmIndex| {
+                let is_active =
+                    |host: &HostIndex| layout.is_managed(other) && !failed.contains(host);
+                layout
+                    .host_of(other)
+                    .filter(is_active)
+                    .or_else(|| recovered.get(&other).copied())
             };
-            if let Some(host) = host {
+            let mut nodes = self.candidates(layout, &hard, &online, index);
+            self.rules.apply(layout, index, &node_of, &mut nodes);
+            // A start without a free GPU fails, and the manager relocates the VM.
+            let gpus = vm.claim.demand[Dimension::GpuParts];
+            nodes.retain(|host| gpus == 0 || gpus <= hard.free(*host)[Dimension::GpuParts]);
+            if let Some(soft) = &soft
+                && nodes
+                    .iter()
+                    .any(|host| !soft.meets_excluded(&vm.claim, *host))
+            {
+                nodes.retain(|host| !soft.meets_excluded(&vm.claim, *host));
+            }
+            let chosen = self.best(layout, &usage, &online, &nodes, index);
+            if let Some(host) = chosen {
+                // The manager then migrates guests to reunite the group, which is not simulated.
+                let partners = self.rules.group(layout, &index).iter();
+                is_exact &= partners
+                    .filter_map(|vm| node_of(*vm))
+                    .all(|node| node == host);
                 let guest = simulator.guest(vm);
                 usage[host].guests += 1;
                 usage[host].cpus += u64::from(guest.vcpus);
                 usage[host].memory += guest.configured;
+                recovered.insert(index, host);
             }
-            decisions.extend(vm.unit.map(|_| (index, host)));
+            if vm.unit.is_none() {
+                continue;
+            }
+            // Relocation after a failed start needs the disks too, so the guest stays down.
+            let started = chosen.filter(|host| rules::can_run(layout, &hard, index, *host));
+            if let Some(host) = started {
+                for rooms in std::iter::once(&mut hard).chain(&mut soft) {
+                    rooms.put(&vm.claim, host, 1);
+                }
+            } else {
+                misplaced.extend(chosen.map(|host| (index, host)));
+            }
+            decisions.push((index, started));
         }
-        Prediction::new(layout, failed, decisions)
+        Prediction {
+            misplaced,
+            is_exact,
+            ..Prediction::new(layout, failed, decisions)
+        }
     }
 
-    /// The online nodes of the highest priority, less those that anti-affinity forbids. The manager
-    /// does not fall back to a lower priority if that leaves none.
+    /// The permitted online nodes of the highest priority. The manager does not fall back to a lower
+    /// priority if anti-affinity then leaves none.
     fn candidates(
         &self,
+        layout: &Layout,
         rooms: &Rooms,
         online: &[HostIndex],
-        claim: &Claim,
-        preferred: &[HostIndex],
+        vm: VmIndex,
     ) -> Vec<HostIndex> {
-        let owners = Claim {
-            allowed: claim.allowed,
-            ..Claim::default()
-        };
-        let mut nodes = preferred.to_vec();
-        nodes.retain(|host| rooms.is_legal(&owners, *host));
-        if nodes.is_empty() {
-            nodes = online.to_vec();
-        } else if self.ranks_preferences {
-            nodes.truncate(1);
+        let mut permitted = online.to_vec();
+        let mut preferred = Vec::new();
+        for member in self.rules.group(layout, &vm) {
+            let guest = &layout.cluster.vms[*member];
+            if guest.claim.allowed.is_some() || layout.simulator.guest(guest).rule_hosts.is_some() {
+                permitted.retain(|host| rules::permits(layout, rooms, *member, *host));
+            }
+            if preferred.is_empty() {
+                preferred.extend(layout.simulator.preferred(guest));
+            }
         }
-        // A start without a free GPU fails, and the manager relocates the VM.
-        let gpus = claim.demand[Dimension::GpuParts];
-        let has_gpu = |host: HostIndex| gpus == 0 || gpus <= rooms.free(host)[Dimension::GpuParts];
-        nodes.retain(|host| rooms.is_legal(claim, *host) && has_gpu(*host));
-        nodes
+        preferred.retain(|host| permitted.contains(host));
+        if self.ranks_preferences {
+            preferred.truncate(1);
+        }
+        if preferred.is_empty() {
+            permitted
+        } else {
+            preferred
+        }
     }
 
     fn best(

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use super::pacemaker::Imported;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::{host_room, restart_memory, vm_overhead};
-use crate::cluster::{Cluster, HostIndex, Vm};
+use crate::cluster::{Cluster, HostIndex, PlanRules, Vm};
 use crate::model::platform::MoveTool;
 use crate::model::{
-    FailureUnit, PlacementRule, Plan, PlatformId, RuleKind, Scheduler, VmGroup, VmMemory,
+    FailureUnit, PlacementRule, Plan, PlatformId, Power, RuleKind, Scheduler, VmGroup, VmMemory,
 };
 use crate::settings::PolicyInForce;
 use crate::units::Memory;
@@ -52,8 +52,14 @@ pub struct Simulator {
     pub admits_by_reservation: bool,
     /// Whether an unknown scheduler is known to start higher priorities first.
     pub(super) orders_by_priority: bool,
+    /// Whether the platform stops running VMs of a lower priority to make room.
+    pub(super) preempts: bool,
     pub(super) honors_preferences: bool,
-    pub(super) is_pacemaker: bool,
+    /// Whether a VM may go to the preferred owner after its host instead of the first (Microsoft KB 299631).
+    pub(super) may_rotate_preferences: bool,
+    /// Whether Proxmox VE counts guests outside HA. `None`: its version is unknown, and there are some.
+    pub(super) counts_unmanaged: Option<bool>,
+    pub(crate) is_pacemaker: bool,
     /// The imported Pacemaker configuration.
     pub(super) pacemaker: Option<Arc<Imported>>,
     /// Whether some VMs must share a fault domain or a site.
@@ -77,6 +83,10 @@ pub(super) struct Guest {
     /// Reservation plus overhead. Only set where VMs are admitted by reservation.
     pub(super) reserved: i64,
     pub(super) preferred: Vec<HostIndex>,
+    /// Its possible owners, if disks or devices limit it further. Empty: no rule limits it.
+    pub(super) rule_hosts: Option<Vec<HostIndex>>,
+    /// Its merged affinity rule. Only set for Proxmox VE.
+    pub(super) affinity_group: Option<usize>,
 }
 
 /// What schedulers know about one host. Memory is in KiB.
@@ -118,7 +128,17 @@ impl Simulator {
         for (host, rank) in names.values().zip(0..) {
             nodes[*host].name_rank = rank;
         }
-        let guest = |vm: &VmGroup| {
+        let affinity = match plan.platform {
+            PlatformId::Proxmox => PlanRules::of(plan).merged_affinity(FailureUnit::Host),
+            _ => Vec::new(),
+        };
+        let indices = |hosts: &[String]| {
+            hosts
+                .iter()
+                .filter_map(|name| names.get(name).copied())
+                .collect()
+        };
+        let guest = |(group, vm): (usize, &VmGroup)| {
             let configured = match vm.memory {
                 VmMemory::Static(memory) => memory,
                 VmMemory::Dynamic { maximum, .. } => maximum,
@@ -127,25 +147,31 @@ impl Simulator {
                 let reservation = vm.memory_reservation.min(restart_memory(&policy, vm));
                 reservation.plus(vm_overhead(plan, &policy, vm))
             });
-            let owners = vm.preferred_owners.iter();
+            let is_limited =
+                vm.host_bound || !vm.copies_on.is_empty() || !vm.storage_hosts.is_empty();
             Guest {
                 vcpus: vm.vcpus,
                 configured: kib(configured),
                 in_use: kib(vm.memory_in_use.unwrap_or(vm.memory.assigned())),
                 reserved: reserved.map_or(0, kib),
-                preferred: owners.filter_map(|name| names.get(name).copied()).collect(),
+                preferred: indices(&vm.preferred_owners),
+                rule_hosts: is_limited.then(|| indices(&vm.possible_owners)),
+                affinity_group: affinity.get(group).copied().flatten(),
             }
         };
         Simulator {
             effective: effective(plan),
             admits_by_reservation,
             orders_by_priority: matches!(tool, MoveTool::PowerShell | MoveTool::PowerCli),
+            preempts: is_pacemaker || tool == MoveTool::PowerShell,
             honors_preferences: supports_preferences(plan.platform)
                 && (is_pacemaker || plan.platform != PlatformId::KvmPacemaker),
             is_pacemaker,
+            may_rotate_preferences: plan.platform.is_of_windows(),
+            counts_unmanaged: counts_unmanaged(plan),
             pacemaker: Imported::new(plan, cluster, &names).map(Arc::new),
             has_site_affinity: is_pacemaker && has_site_affinity(plan),
-            guests: plan.vms.iter().map(guest).collect(),
+            guests: plan.vms.iter().enumerate().map(guest).collect(),
             first_members: None,
             nodes,
             id_ranks: id_ranks(plan, cluster),
@@ -186,6 +212,8 @@ impl Simulator {
             in_use: kib(memory),
             reserved: kib(overhead),
             preferred: Vec::new(),
+            rule_hosts: None,
+            affinity_group: None,
         });
         self.guests.len() - 1
     }
@@ -215,6 +243,19 @@ impl Simulator {
         } else {
             &[]
         }
+    }
+}
+
+fn counts_unmanaged(plan: &Plan) -> Option<bool> {
+    let matters = plan.platform == PlatformId::Proxmox
+        && plan
+            .vms
+            .iter()
+            .any(|vm| vm.power == Power::Running && !vm.restarts());
+    if matters {
+        plan.effective_version()?.counts_unmanaged_guests()
+    } else {
+        Some(true)
     }
 }
 

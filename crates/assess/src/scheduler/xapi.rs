@@ -1,21 +1,62 @@
 //! The restart plan of XenServer and XCP-ng: the largest VM first, on the host with the most free
-//! memory. If that plan is incomplete, the VMs start in their start order instead.
+//! memory. If that plan is incomplete, the VMs start in their start order instead. Best-effort VMs,
+//! which a plan lists with low priority, are not planned. They start afterward, in any order.
 //!
 //! Source: xen-api, `ocaml/xapi/xapi_ha_vm_failover.ml` and `binpack.ml`.
 
+use super::budget::Budget;
 use super::greedy::{HostRule, Restarting};
-use super::layout::Layout;
+use super::guarantee::{self, Guarantee};
+use super::layout::{Layout, RestartBatch};
 use super::prediction::Prediction;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::HostIndex;
+use crate::cluster::{HostIndex, Priority};
 
-pub(super) fn simulate(layout: &Layout, failed: &[HostIndex]) -> Prediction {
+const RULE: HostRule = HostRule::MostFreeMemory;
+
+fn is_best_effort(batch: &RestartBatch) -> bool {
+    batch.priority >= Priority::Low
+}
+
+/// The state once the protected VMs have started, and the other VMs.
+fn start_protected<'a>(
+    layout: &'a Layout<'a>,
+    failed: &'a [HostIndex],
+) -> (Restarting<'a>, Vec<&'a RestartBatch<'a>>) {
     let mut queue = layout.lost(failed);
     sort_by_key(&mut queue, |batch| -batch.memory());
-    let planned = Restarting::new(layout, failed).finish(&queue, HostRule::MostFreeMemory);
-    if planned.succeeds() {
-        return planned;
+    let (mut protected, others): (Vec<_>, Vec<_>) = queue
+        .into_iter()
+        .partition(|batch| batch.is_required && !is_best_effort(batch));
+    let start = |queue: &[&RestartBatch]| {
+        let mut state = Restarting::new(layout, failed);
+        queue.iter().for_each(|batch| state.start_by(batch, RULE));
+        state
+    };
+    let planned = start(&protected);
+    if planned.has_started_all() {
+        return (planned, others);
     }
-    sort_by_key(&mut queue, |batch| batch.priority);
-    Restarting::new(layout, failed).finish(&queue, HostRule::MostFreeMemory)
+    sort_by_key(&mut protected, |batch| batch.priority);
+    (start(&protected), others)
+}
+
+pub(super) fn simulate(layout: &Layout, failed: &[HostIndex]) -> Prediction {
+    let (state, others) = start_protected(layout, failed);
+    state.finish(&others, RULE)
+}
+
+/// Whether the best-effort VMs restart in every order. `None`: their order does not decide the outcome.
+pub(super) fn decide_best_effort(
+    layout: &Layout,
+    failed: &[HostIndex],
+    budget: &mut Budget,
+) -> Option<Guarantee> {
+    let lost = failed.iter().flat_map(|host| &layout.batches[*host]);
+    lost.filter(|batch| batch.is_required && is_best_effort(batch))
+        .nth(1)?;
+    let (state, others) = start_protected(layout, failed);
+    state
+        .has_started_all()
+        .then(|| guarantee::decide_from(state, others, false, budget))
 }

@@ -60,6 +60,9 @@ pub struct Document {
     /// Key of the hypervisor and its version.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = constraints::platforms(), "since2" = constraints::newer_platforms())))]
     pub platform: String,
+    /// Key of a version of that platform. Default: not known.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = constraints::platform_versions(), "since4" = true)))]
+    pub platform_version: Option<String>,
     /// Host groups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hosts: Vec<Host>,
@@ -244,6 +247,10 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub copies_on: Vec<String>,
+    /// The only hosts that reach its storage and devices. Empty: all hosts.
+    #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub storage_hosts: Vec<String>,
     /// Whether its disks are on its host's local storage. A migration copies them. Without `copiesOn`, the VM cannot restart on another host.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
@@ -353,6 +360,15 @@ pub struct Policy {
     /// Whether HA is enabled for the cluster. Default: assumed to be enabled.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub ha_enabled: Option<bool>,
+    /// The measured CPU load of all hosts together, in MHz.
+    #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
+    pub cpu_load_mhz: Option<Mhz>,
+    /// The vCPUs that ran during the measurement. Default: those that run now.
+    #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
+    pub cpu_load_vcpus: Option<Whole>,
+    /// Whether the load is the peak of a period. Default: it is a snapshot.
+    #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
+    pub cpu_load_is_peak: Option<bool>,
     /// How the platform chooses a host for each VM that restarts. Default: the platform's.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub scheduler: Option<Scheduler>,

@@ -53,6 +53,10 @@ impl Serialize for Document<'_> {
             ),
             ("name", Entry::Text(&plan.name)),
             ("platform", Entry::Text(plan.platform_facts().key)),
+            (
+                "platformVersion",
+                Entry::Text(plan.effective_version().map_or("", |version| version.key())),
+            ),
             ("hosts", Entry::Hosts(&plan.hosts)),
             ("vms", Entry::Vms(&plan.vms)),
             ("pools", Entry::Pools(&plan.pools)),
@@ -92,6 +96,7 @@ pub(super) fn newest(plan: &Plan) -> Option<(&'static str, u32)> {
     let all = all
         .chain(newer(&plan.rules))
         .chain(newer(&plan.import_notes))
+        .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
     all.reduce(|first, other| if other.1 > first.1 { other } else { first })
         .filter(|(_, version)| *version > 1)

@@ -11,8 +11,8 @@ use super::number::smallest;
 use crate::base::problem::{Place, Problem};
 use crate::code;
 use crate::model::{
-    Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, Pool, Ports, Service, VmGroup,
-    VmOverhead,
+    Disk, HostGroup, ImportNote, PlacementRule, Plan, PlatformId, PlatformVersion, Pool, Ports,
+    Service, VmGroup, VmOverhead,
 };
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
@@ -23,6 +23,9 @@ use crate::units::{BitRate, DiskSpace, shown};
 /// The plan that a document of the newest version describes.
 pub(super) fn plan(mut document: fields::Document) -> Result<Plan, Problem> {
     let mut plan = Plan::empty(&document.name, platform(&document.platform)?);
+    if let Some(key) = &document.platform_version {
+        plan.platform_version = Some(platform_version(plan.platform, key)?);
+    }
     let hosts = std::mem::take(&mut document.hosts).into_iter();
     plan.hosts = hosts.map(|host| read(host, HostGroup::plain())).collect();
     for (index, vm) in std::mem::take(&mut document.vms).into_iter().enumerate() {
@@ -67,6 +70,30 @@ pub fn platform(key: &str) -> Result<PlatformId, Problem> {
             &format!("Use one of: {}.", known.join(", ")),
         )
     })
+}
+
+fn platform_version(platform: PlatformId, key: &str) -> Result<PlatformVersion, Problem> {
+    platform
+        .versions()
+        .find(|version| version.key() == key)
+        .ok_or_else(|| {
+            let known: Vec<&str> = platform.versions().map(PlatformVersion::key).collect();
+            let action = match known.as_slice() {
+                [] => "Remove “platformVersion”.".to_owned(),
+                _ => format!("Remove it, or use one of: {}.", known.join(", ")),
+            };
+            let cause = format!(
+                "The platform “{}” has no version “{}”.",
+                platform.facts().key,
+                shown(key)
+            );
+            Problem::error(
+                code::UNKNOWN_PLATFORM,
+                Place::Field("platformVersion"),
+                cause,
+                &action,
+            )
+        })
 }
 
 fn check_memory(index: usize, group: &fields::Vm) -> Result<(), Problem> {

@@ -9,12 +9,14 @@ use crate::base::sorting::sort_by;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
 use crate::model::{HostGroup, Plan, PlatformId, WitnessPlace, accepted, member_name};
+use crate::settings::host::hosts_for_renaming;
 
 /// The plan with numbers for names, and without contacts or other free text. Its status and the states
 /// of its checks are those of the original.
 pub fn anonymized(plan: &Plan) -> Plan {
     let mut new = plan.clone();
     new.name.clear();
+    new.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut new);
     rename_vms(&mut new);
     let domains = plan
@@ -42,7 +44,8 @@ pub fn anonymized(plan: &Plan) -> Plan {
         hosts.rename(
             vm.possible_owners
                 .iter_mut()
-                .chain(&mut vm.preferred_owners),
+                .chain(&mut vm.preferred_owners)
+                .chain(&mut vm.storage_hosts),
         );
         rules.rename(
             vm.anti_affinity

@@ -11,13 +11,14 @@ use super::anonymous::remove_free_text;
 use crate::model::{
     CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, WitnessPlace, member_name,
 };
+use crate::settings::host::hosts_for_renaming;
 
 /// Most hosts of a group whose names are looked up; no cluster has more.
 const MAX_LOOKED_UP: u32 = 1_000;
 
 /// The plan with identical hosts and VMs grouped, and numbers for names.
 pub fn without_names(plan: &Plan) -> Plan {
-    let (hosts, new_names, mut domains) = grouped_hosts(&plan.hosts);
+    let (hosts, new_names, mut domains) = grouped_hosts(&hosts_for_renaming(plan));
     let (mut rules, mut missing) = (Names::of("rule"), Names::of("missing"));
     let (mut storage, mut pools) = (plan.storage.clone(), plan.pools.clone());
     let mut pool_names = Names::of("pool");
@@ -37,6 +38,7 @@ pub fn without_names(plan: &Plan) -> Plan {
             .iter_mut()
             .chain(&mut vm.preferred_owners)
             .chain(&mut vm.copies_on)
+            .chain(&mut vm.storage_hosts)
         {
             rename(owner, &new_names, &mut missing);
         }

@@ -240,4 +240,9 @@ pub const KEYS: &[&str] = &[
     "then",
     "optional",
     "asymmetrical",
+    "platformVersion",
+    "storageHosts",
+    "cpuLoadMhz",
+    "cpuLoadVcpus",
+    "cpuLoadIsPeak",
 ];

@@ -142,6 +142,12 @@ fn name(vm: &VmGroup, count: u32, names: &mut BTreeMap<String, u32>) -> String {
 
 /// Replaces every name by a number.
 pub(crate) fn renamed(plan: &mut Plan) {
+    if plan.pacemaker.is_some() {
+        // Pacemaker breaks ties by name, and this renaming keeps their order.
+        *plan = headroom_document::link::anonymized(plan);
+        plan.name = "Imported cluster".to_owned();
+        return;
+    }
     let mut hosts = Aliases::new("host");
     let mut domains = Aliases::new("domain");
     let mut groups = Aliases::new("group");
@@ -169,6 +175,7 @@ pub(crate) fn renamed(plan: &mut Plan) {
             &mut vm.possible_owners,
             &mut vm.preferred_owners,
             &mut vm.copies_on,
+            &mut vm.storage_hosts,
         ];
         for host in owners.into_iter().flatten() {
             if !host.is_empty() {

@@ -5,10 +5,12 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::assemble::cpu_load;
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::grouping::{grouped, renamed};
 use crate::assemble::host_names::HostNames;
 use crate::assemble::host_sizes;
+use crate::assemble::platform::Evidence;
 use crate::assemble::processors;
 use crate::assemble::selection::Selection;
 use crate::assemble::target::{keep_rows, kept};
@@ -17,8 +19,9 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::cells::names::Names;
 use crate::checks::row_states;
+use crate::facts::Origin;
 use crate::inventory::{Inventory, Standing, VmRecord, short_name};
-use crate::model::{HostGroup, Plan, PlatformId, Power, VmMemory};
+use crate::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
 use crate::options::Options;
 use crate::problems::{Half, Problems};
 use crate::report::{Kind, Opened, listed, refusal};
@@ -67,7 +70,12 @@ pub(crate) fn assemble_with(
     let present = current.filter(|_| options.keeps_present);
     let mut plan = match part {
         Some(part) => part.plan,
-        None => base(inventory, options, current, are_present, &mut problems),
+        None => Evidence::new(inventory, &selection, options).base_plan(
+            current,
+            are_present,
+            inventory.vms.is_empty(),
+            &mut problems,
+        ),
     };
     plan.platform = options.platform.unwrap_or(plan.platform);
     if inventory.has_peaks && present.is_none() {
@@ -96,6 +104,7 @@ pub(crate) fn assemble_with(
     notes::remove_outdated(&mut plan, replaced);
     if replaced.contains(&Half::Vms) {
         plan.rules.clear();
+        plan.pacemaker = None;
     }
     // What this import says about HA wins. A complete import inherits nothing.
     let was_ha_enabled = plan.policy.ha_enabled.take().filter(|_| replaced.len() < 2);
@@ -122,10 +131,13 @@ pub(crate) fn assemble_with(
     let elsewhere = LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
     let elsewhere = |host: &str| BTreeSet::contains(&elsewhere, &short_name(host));
     join(&mut plan, &names, &selection, &elsewhere, &mut problems);
+    cpu_load::enter(&mut plan, &selection, replaced.len() == 2, &mut problems);
     let facts = inventory.facts.iter();
     for fact in facts.filter(|fact| fact.scope.includes_any(&selection.indexes)) {
         (fact.edit)(&mut plan);
     }
+    // A configuration describes one cluster.
+    plan.pacemaker.take_if(|_| selection.clusters.len() > 1);
     rules::add(&mut plan, &selection);
     report_ha(&plan, inventory, &selection, &mut problems);
     plan.policy.ha_enabled = plan.policy.ha_enabled.or(was_ha_enabled);
@@ -147,7 +159,14 @@ pub(crate) fn assemble_with(
     if !inventory.is_ganeti() || is_part {
         forget_owners(&mut plan);
     }
-    if options.grouped {
+    if options.grouped && plan.pacemaker.is_some() {
+        problems.warn_input(
+            code::LOST_MEANING,
+            "The VMs are not grouped, because Pacemaker's configuration refers to each of them."
+                .to_owned(),
+            "To hide their names, replace the names with numbers.",
+        );
+    } else if options.grouped {
         plan.vms = grouped(std::mem::take(&mut plan.vms));
     }
     if options.new_names {
@@ -196,75 +215,6 @@ fn kind(inventory: &Inventory) -> Kind {
         (false, true) => Kind::HostList,
         _ => Kind::VmList,
     }
-}
-
-/// The plan that hosts and VMs are put into: the present one, unless they are another
-/// vendor's; without one the platform is what the format says, or assumed.
-fn base(
-    inventory: &Inventory,
-    options: &Options,
-    current: Option<&Plan>,
-    are_hosts_present: bool,
-    problems: &mut Problems,
-) -> Plan {
-    let of_format = inventory.platform.or(inventory.likely_platform);
-    let fits = |named: &PlatformId| of_format.is_none_or(|id| are_related(id, *named));
-    let named = options.platform.or(inventory.named_platform.filter(fits));
-    let mut assumed = |platform| {
-        if named.is_none() {
-            assumed_platform(platform, problems);
-        }
-    };
-    match (current, named.or(of_format)) {
-        (Some(plan), Some(platform)) if !are_related(plan.platform, platform) => {
-            let mut new = Plan::empty("Imported cluster", platform);
-            if are_hosts_present {
-                new.hosts = plan.hosts.clone();
-            }
-            if inventory.vms.is_empty() {
-                new.vms = plan.vms.clone();
-            }
-            new.rules = plan.rules.clone();
-            new.import_notes = plan.import_notes.clone();
-            new.policy.ha_enabled = plan.policy.ha_enabled;
-            assumed(platform);
-            new
-        }
-        (Some(plan), _) => plan.clone(),
-        (None, platform) => {
-            let platform = platform.unwrap_or(PlatformId::HyperV2022);
-            assumed(platform);
-            Plan::empty("Imported list", platform)
-        }
-    }
-}
-
-fn assumed_platform(platform: PlatformId, problems: &mut Problems) {
-    problems.warn(
-        code::ASSUMED_PLATFORM,
-        Place::Field("platform"),
-        format!(
-            "The inventory does not specify the hypervisor and its version, so {} is assumed.",
-            platform.facts().name
-        ),
-        "Choose your platform.",
-    );
-}
-
-/// Whether two platforms are versions of one, as their keys begin.
-fn are_related(one: PlatformId, other: PlatformId) -> bool {
-    let family = |id: PlatformId| {
-        let key = id.facts().key;
-        let key = if id == PlatformId::AzureLocal {
-            "hyper-v"
-        } else {
-            key
-        };
-        key.trim_end_matches(|c: char| !c.is_ascii_alphabetic())
-            .get(..4)
-            .unwrap_or(key)
-    };
-    family(one) == family(other)
 }
 
 /// Puts the hosts into the plan; answers what VMs may call them.
@@ -463,6 +413,9 @@ fn join(
         return;
     }
     let mut missing: BTreeMap<String, (u32, usize)> = BTreeMap::new();
+    // The current plan's hosts may be meant to replace those that the VMs name.
+    let has_host_table = selection.hosts.iter().any(|(host, _)| !host.is_only_named);
+    let mut in_use = BTreeSet::new();
     for (place, vm) in plan.vms.iter_mut().enumerate() {
         let record = selection.vms.get(place);
         let line = record.map_or(0, |(record, _)| record.line);
@@ -471,6 +424,9 @@ fn join(
         for host in vm.current_hosts.iter_mut().filter(|host| !host.is_empty()) {
             *host = known(host).unwrap_or_else(|| {
                 missing.entry(host.clone()).or_insert((0, line)).0 += 1;
+                if has_host_table && record.is_some() && vm.power == Power::Running {
+                    in_use.insert(host.clone());
+                }
                 String::new()
             });
         }
@@ -480,6 +436,7 @@ fn join(
         rename(&mut vm.possible_owners, &known);
         rename(&mut vm.preferred_owners, &known);
         rename(&mut vm.copies_on, &known);
+        rename(&mut vm.storage_hosts, &known);
     }
     let mut by_reason: BTreeMap<&str, Vec<(String, u32, usize)>> = BTreeMap::new();
     for (host, (number, line)) in missing {
@@ -503,7 +460,7 @@ fn join(
             .min()
             .unwrap_or_default();
         let names: Vec<&str> = hosts.iter().map(|(host, ..)| host.as_str()).collect();
-        problems.warn(
+        let problem = Problem::warning(
             code::UNLISTED_HOST,
             Place::Row(line),
             format!(
@@ -523,6 +480,14 @@ fn join(
             "These VMs have no current host in the plan. Add the hosts to the host table, or \
              include them in the preview.",
         );
+        let is_shortfall = names.iter().any(|name| in_use.contains(*name));
+        let mark = problems.mark();
+        problems.push_for(
+            Origin::default(),
+            problem,
+            is_shortfall.then_some((CheckKind::Inventory, NoteResult::Unread)),
+        );
+        problems.attribute_to_half(mark, Half::Hosts);
     }
 }
 

@@ -23,7 +23,9 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
             if is_new {
                 rules.push((rule, Vec::new()));
             }
-            if let Some((_, members)) = rules.get_mut(number) {
+            if let Some((_, members)) = rules.get_mut(number)
+                && members.last() != Some(&index)
+            {
                 members.push(index);
             }
         }
@@ -42,12 +44,16 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
     }
     for (rule, members) in rules {
         let name = names.another(rule.name.clone());
+        // vSphere HA restarts VMs without regard to "keep together", which only DRS enforces.
+        let is_drs_only =
+            rule.kind == RuleKind::Affinity && plan.platform.facts().key.starts_with("vsphere");
+        let hard = rule.hard.or(is_drs_only.then_some(false));
         let usual = rule.kind == RuleKind::Affinity || is_hard;
         let is_free = |&index: &usize| {
             let vm = plan.vms.get_mut(index);
             vm.is_some_and(|vm| field(vm, rule.kind).0.is_none())
         };
-        let fits = rule.hard.is_none_or(|hard| hard == usual) && members.iter().all(is_free);
+        let fits = hard.is_none_or(|hard| hard == usual) && members.iter().all(is_free);
         for index in members {
             match plan.vms.get_mut(index) {
                 Some(vm) if fits => {
@@ -61,6 +67,7 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
         if !fits {
             plan.rules.push(PlacementRule {
                 name,
+                hard,
                 ..rule.clone()
             });
         }

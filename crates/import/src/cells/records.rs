@@ -11,15 +11,16 @@ use crate::cells::remarks;
 use crate::cells::state_codes;
 use crate::cells::states::{self, Held};
 use crate::cells::values;
-use crate::checks::storage_reach;
 use crate::clusters::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::columns::Column;
 use crate::headers::header::RowKind;
 use crate::headers::titles::{compact, folded};
+use crate::host_evidence::{HostPlatform, HostTotals};
 use crate::inventory::{ClusterRecord, HostRecord, Standing, VmRecord};
 use crate::model::{HostGroup, HostState, Power, Priority, VmGroup, VmMemory};
 use crate::problems::Problems;
+use crate::settings::storage_memory::is_controller;
 use crate::transforms::vm_names::vm_id;
 use crate::units::{self, Megahertz, Memory};
 use crate::vendors::hyperv_witness;
@@ -85,6 +86,9 @@ pub(crate) fn host(entry: &Entry<'_>, problems: &mut Problems) -> Result<HostRec
         is_only_named: false,
         noted: remarks::of(entry),
         hides_processor: processors::are_hidden(entry),
+        platform: HostPlatform::default(),
+        totals: HostTotals::default(),
+        cpu_load: None,
         findings: Vec::new(),
     })
 }
@@ -224,7 +228,11 @@ fn vcpus(entry: &Entry<'_>) -> Result<Option<u32>, Problem> {
 
 /// The VM of a row.
 pub(crate) fn vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, Problem> {
-    let name = some_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?;
+    let name = if !entry.has_column(Column::Name) && entry.list().header.lists_unnamed_vms() {
+        format!("VM in row {}", entry.line())
+    } else {
+        some_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?
+    };
     let vcpus = vcpus(entry)?;
     let mut vm = VmGroup::new(&name, Memory::ZERO, vcpus.unwrap_or(1));
     let size_names = match entry.text(Column::Memory) {
@@ -265,7 +273,7 @@ pub(crate) fn vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord,
         is_protected,
         datastore: entry
             .text(Column::Path)
-            .and_then(storage_reach::datastore)
+            .and_then(values::datastore)
             .unwrap_or_default(),
         rules: Vec::new(),
         findings: Vec::new(),
@@ -292,11 +300,6 @@ fn is_agent(name: &str) -> bool {
         || ["vCLS-", "vCLS ("]
             .iter()
             .any(|start| name.starts_with(start))
-}
-
-/// Whether a name is that of a Nutanix controller VM.
-pub(crate) fn is_controller(name: &str) -> bool {
-    name.starts_with("NTNX-") && name.ends_with("-CVM")
 }
 
 /// What a row can do without: where the VM runs and may run, what it reserves, what it matters.
@@ -538,6 +541,7 @@ pub(crate) fn cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
         id: entry.owned(Column::Id),
         says: says.join(", "),
         has_slots: total.is_some(),
+        host_count: number(Column::HostCount).ok().flatten(),
         witness,
     })
 }

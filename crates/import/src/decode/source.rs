@@ -247,6 +247,9 @@ pub(crate) fn gather_text(
 ) -> Result<Gathered, Problem> {
     let text = text::without_fence(text.trim_start_matches('\u{feff}'));
     let trimmed = text.trim();
+    if let Some(sheet) = proxmox_config::read_empty(name, text) {
+        return Ok(tables(name, vec![sheet], ',', Layout::Records));
+    }
     if trimmed.is_empty() {
         return Err(refusal(
             code::EMPTY,

@@ -4,7 +4,7 @@
 //! says `MustRunOn` or `ShouldRunOn`. Proxmox VE has HA rules (`vm:100`), and before version 9 groups
 //! of nodes. CloudStack lists the groups of each VM in its row.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
 use crate::cells::list::{Entry, List};
@@ -50,6 +50,11 @@ pub(crate) fn add(inventory: &mut Inventory, lists: Vec<&List<'_>>) {
     let groups: Vec<(String, Says)> = groups
         .map(|entry| (entry.owned(Column::Name), on_hosts(&entry)))
         .collect();
+    let by_name: BTreeMap<&str, &Says> = groups
+        .iter()
+        .rev()
+        .map(|(name, says)| (name.as_str(), says))
+        .collect();
     let has_members = !rules.is_empty();
     let doubled = doubled(vms);
     for entry in rules.into_iter().flat_map(List::entries) {
@@ -63,13 +68,12 @@ pub(crate) fn add(inventory: &mut Inventory, lists: Vec<&List<'_>>) {
             in_file.or_else(anywhere).copied()
         };
         let read = match entry.text(Column::HostGroup) {
-            Some(name) => {
-                let mut groups = groups.iter();
-                let group = groups.find(|(group, _)| group == name);
-                group.map(|(_, says)| Some(says.clone())).ok_or_else(|| {
+            Some(name) => by_name
+                .get(name)
+                .map(|&says| Some(says.clone()))
+                .ok_or_else(|| {
                     not_taken(&entry, "the nodes of this Proxmox VE group are not listed")
-                })
-            }
+                }),
             None => rule(&entry),
         };
         match read {

@@ -7,13 +7,13 @@
 
 use super::{Format, Vendor};
 use crate::cells::list::List;
-use crate::cells::records::is_controller;
 use crate::clusters::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::columns::Column::*;
 use crate::headers::header::RowKind;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId, Protection, StorageKind};
+use crate::settings::storage_memory::is_controller;
 use crate::units;
 
 const CLUSTERS: &str = "clusters of Nutanix Prism";

@@ -83,6 +83,7 @@ fn complete(inventory: &mut Inventory, guests: &List<'_>, lists: &[&List<'_>]) {
             record.vm.power = vm.power;
             if !cluster.plan.hosts.is_empty() {
                 record.vm.possible_owners.clone_from(&vm.possible_owners);
+                record.vm.storage_hosts.clone_from(&vm.storage_hosts);
                 record.vm.preferred_owners.clone_from(&vm.preferred_owners);
             }
         }
@@ -99,6 +100,9 @@ fn complete(inventory: &mut Inventory, guests: &List<'_>, lists: &[&List<'_>]) {
         return;
     };
     inventory.add_findings(&origin, &cluster);
+    if let Some(load) = proxmox::cpu_load(&cluster, &records(lists, NODES)) {
+        inventory.set(origin.clone(), move |plan| plan.set_cpu_load(load, false));
+    }
     // `/cluster/resources` has an HA state for exactly the guests that HA manages.
     if is_ha_used || managed.is_empty() {
         inventory.set_ha(origin, is_ha_used);

@@ -3,10 +3,22 @@
 //! A section is a line such as `node-affinity: license`, followed by indented options. Source:
 //! `PVE::SectionConfig` in pve-common.
 
-use crate::base::problem::Problem;
+use crate::base::problem::{Place, Problem};
 use crate::decode::csv::too_many_rows;
 use crate::decode::sheet::Sheet;
-use headroom_document::limits;
+use headroom_document::{code, limits};
+
+/// The most HA rules or groups of one cluster.
+pub(crate) const MAX_RULES: usize = 10_000;
+
+pub(crate) fn too_many_rules() -> Problem {
+    Problem::error(
+        code::TOO_LARGE,
+        Place::Text,
+        format!("The input has more than {MAX_RULES} HA rules or groups."),
+        "Remove repeated rules, and import one cluster at a time.",
+    )
+}
 
 /// The section types of each file, and its columns. The first two columns come from the section's header.
 const FILES: [(&[&str], &[&str]); 3] = [
@@ -68,12 +80,28 @@ pub(crate) fn detect(text: &str) -> bool {
     columns(text).is_some()
 }
 
-/// Reads a text that [`detect`] accepts.
-pub(crate) fn read(text: &str) -> Result<Sheet, Problem> {
-    let columns = columns(text).unwrap_or_default();
+/// The table of a `rules.cfg` or `groups.cfg` without sections, which only its name identifies.
+pub(crate) fn read_empty(name: &str, text: &str) -> Option<Sheet> {
+    let file = ["rules.cfg", "groups.cfg"]
+        .iter()
+        .position(|file| name.ends_with(file))?;
+    lines(text)
+        .next()
+        .is_none()
+        .then(|| empty_table(FILES[file].1))
+}
+
+fn empty_table(columns: &[&str]) -> Sheet {
     let mut sheet = Sheet::new("");
     columns.iter().for_each(|title| sheet.push(title));
     sheet.end_row(0);
+    sheet
+}
+
+/// Reads a text that [`detect`] accepts.
+pub(crate) fn read(text: &str) -> Result<Sheet, Problem> {
+    let columns = columns(text).unwrap_or_default();
+    let mut sheet = empty_table(columns);
     let mut lines = lines(text).peekable();
     while let Some((number, line)) = lines.next() {
         let (kind, id) = header(line).unwrap_or_default();
@@ -92,6 +120,9 @@ pub(crate) fn read(text: &str) -> Result<Sheet, Problem> {
         sheet.push(kind);
         values.iter().skip(2).for_each(|value| sheet.push(value));
         sheet.end_row(number);
+        if !matches!(kind, "vm" | "ct") && sheet.row_count() > MAX_RULES + 1 {
+            return Err(too_many_rules());
+        }
         if sheet.row_count() > limits::ROWS {
             return Err(too_many_rows());
         }

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::platform::Fact;
 use super::{
     Costs, FailoverPolicy, HostGroup, ImportNote, MigrationNetwork, Operations, PlacementRule,
-    Platform, PlatformId, Pool, QuorumRule, Readiness, Service, SharedStorage, StorageKind,
-    VmGroup, member_name,
+    Platform, PlatformId, PlatformVersion, Pool, QuorumRule, Readiness, Service, SharedStorage,
+    StorageKind, VmGroup, member_name,
 };
 use crate::units::{Memory, Percent};
 
@@ -53,6 +53,9 @@ pub struct Plan {
     /// What else decides a failover in an imported Pacemaker cluster.
     #[serde(default)]
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
+    /// The version of the platform; `None`: not known, or implied by `platform`.
+    #[serde(default)]
+    pub platform_version: Option<PlatformVersion>,
 }
 
 /// The size of a VM that may be added.
@@ -92,12 +95,14 @@ impl Plan {
             rules: Vec::new(),
             import_notes: Vec::new(),
             pacemaker: None,
+            platform_version: None,
         }
     }
 
     /// The facts about the plan's platform.
     pub fn platform_facts(&self) -> &'static Platform {
-        self.platform.facts()
+        self.effective_version()
+            .map_or(self.platform.facts(), PlatformVersion::facts)
     }
 
     /// A storage of the plan that its platform does not have.

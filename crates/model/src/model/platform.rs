@@ -8,14 +8,18 @@ mod failover;
 mod overhead;
 mod sizes;
 mod table;
+mod version;
 
 use std::time::Duration;
 
 pub use arrival::Arrival;
 pub use details::Details;
 pub use failover::{Failover, Heartbeats, Isolation};
+#[doc(hidden)]
+pub use overhead::kubevirt as kubevirt_overhead;
 pub use sizes::{RunningVcpus, Sizes};
 pub use table::PlatformId;
+pub use version::PlatformVersion;
 
 use super::{MigrationMethod, QuorumRule, SharedDisk, StorageKind, Witness};
 use crate::units::{BitRate, ByteRate, CpuRatio, Memory, Percent};

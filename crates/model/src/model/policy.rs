@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::units::{CpuRatio, Memory, Percent};
+use crate::units::{CpuRatio, Megahertz, Memory, Percent};
 
 /// What the cluster must survive, and how demand is counted. `None`: the platform's default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
@@ -55,6 +55,15 @@ pub struct FailoverPolicy {
     pub two_node: Option<bool>,
     /// The software that manages a cluster of the platform `kvm-pacemaker`.
     pub manager: Option<ClusterManager>,
+    /// The measured CPU load of all hosts together.
+    #[serde(default)]
+    pub cpu_load: Option<Megahertz>,
+    /// The vCPUs that ran during the measurement; `None`: those that run now.
+    #[serde(default)]
+    pub cpu_load_vcpus: Option<u32>,
+    /// Whether the load is the peak of a period; `None`: it is a snapshot.
+    #[serde(default)]
+    pub cpu_load_is_peak: Option<bool>,
 }
 
 /// The software that places, moves and restarts the VMs of a KVM cluster.

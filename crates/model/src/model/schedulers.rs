@@ -36,6 +36,8 @@ impl Plan {
     /// Changes the platform. A scheduler that the new platform lacks is reset to the default.
     pub fn set_platform(&mut self, platform: PlatformId) {
         self.platform = platform;
+        self.platform_version = self.effective_version();
+        self.import_notes.retain(|note| !note.is_platform_guess());
         let offered = self.schedulers();
         self.policy.scheduler.take_if(|one| !offered.contains(one));
     }

@@ -1,5 +1,7 @@
 //! VMs, as the user describes them.
 
+use std::borrow::Cow;
+
 use serde::{Deserialize, Serialize};
 
 use super::{Disk, FailureUnit};
@@ -75,6 +77,10 @@ pub struct VmGroup {
     pub rules: Vec<String>,
     /// The platform's id of each VM, such as `vm:101`. An empty list or entry is unknown.
     pub ids: Vec<String>,
+    /// The only hosts that reach the VM's storage and devices; empty: all. Unlike possible owners, this
+    /// is no rule, so a scheduler may not know it.
+    #[serde(default)]
+    pub storage_hosts: Vec<String>,
 }
 
 /// Assigned memory of a VM.
@@ -215,6 +221,7 @@ impl VmGroup {
             contact: None,
             rules: Vec::new(),
             ids: Vec::new(),
+            storage_hosts: Vec::new(),
         }
     }
 
@@ -238,7 +245,21 @@ impl VmGroup {
     /// Whether this VM can run on no other host than the one it is on, so that it never moves.
     pub fn is_bound(&self) -> bool {
         let is_there = |only: &String| self.current_hosts.iter().all(|host| host == only);
-        self.host_bound || matches!(self.possible_owners.as_slice(), [only] if is_there(only))
+        self.host_bound || matches!(&*self.usable_hosts(), [only] if is_there(only))
+    }
+
+    /// The possible owners that reach the VM's storage; empty: all hosts. If none does, the storage decides.
+    pub fn usable_hosts(&self) -> Cow<'_, [String]> {
+        if self.storage_hosts.is_empty() {
+            return Cow::Borrowed(&self.possible_owners);
+        }
+        let mut both = self.possible_owners.clone();
+        both.retain(|host| self.storage_hosts.contains(host));
+        if both.is_empty() {
+            Cow::Borrowed(&self.storage_hosts)
+        } else {
+            Cow::Owned(both)
+        }
     }
 
     /// The name of its affinity group, if that must share no more than such a place.

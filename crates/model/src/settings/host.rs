@@ -2,7 +2,7 @@
 
 use super::Setting;
 use super::fields::{Field, always, optional};
-use super::storage_memory::storage_memory;
+use super::storage_memory::{lists_controller, storage_memory};
 use super::value::Kind;
 use crate::base::code;
 use crate::base::form_text::Holder;
@@ -71,4 +71,14 @@ pub fn host_reserve(plan: &Plan, host: &HostGroup) -> Setting<Memory> {
         both.filter(|both| both.value > alone.value)
             .unwrap_or(alone),
     )
+}
+
+/// The plan's hosts, with an explicit reserve wherever the default depends on the name of a VM.
+#[doc(hidden)]
+pub fn hosts_for_renaming(plan: &Plan) -> Vec<HostGroup> {
+    let mut hosts = plan.hosts.clone();
+    for host in hosts.iter_mut().filter(|host| lists_controller(plan, host)) {
+        host.reserve = Some(host_reserve(plan, host).value);
+    }
+    hosts
 }

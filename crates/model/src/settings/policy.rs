@@ -80,10 +80,15 @@ impl PolicyInForce {
             dynamic_memory: our_choice(policy.dynamic_memory),
             vm_overhead: Setting::of(
                 policy.vm_overhead,
-                Fact {
-                    value: VmOverhead::Formula,
-                    source: facts.vm_overhead.source,
-                    verified: facts.vm_overhead.verified,
+                match plan.foreign_manager() {
+                    Some(crate::model::ClusterManager::KubeVirt) => {
+                        Fact::read(VmOverhead::Formula, "KubeVirt's GetMemoryOverhead")
+                    }
+                    _ => Fact {
+                        value: VmOverhead::Formula,
+                        source: facts.vm_overhead.source,
+                        verified: facts.vm_overhead.verified,
+                    },
                 },
             ),
             count_stopped: our_choice(policy.count_stopped),
@@ -230,6 +235,18 @@ pub static POLICY: &[Field<Plan>] = &[
     unlisted!(PolicyInForce, policy.ha_enabled: "policy.haEnabled", "HA is enabled")
         .help("Without HA, no VM restarts after a host failure.")
         .since(3),
+    optional!(Plan, policy.cpu_load: "policy.cpuLoadMhz", "Measured CPU load")
+        .empty("not measured")
+        .help("The sum over all hosts of CPU usage × cores × clock.")
+        .since(4),
+    optional!(Plan, policy.cpu_load_vcpus: "policy.cpuLoadVcpus", "vCPUs during the measurement")
+        .empty("those running now")
+        .help("The load is scaled if the plan has more or fewer vCPUs than this.")
+        .since(4),
+    optional!(Plan, policy.cpu_load_is_peak: "policy.cpuLoadIsPeak", "The CPU load is a peak")
+        .default(|plan, _| specified(plan.policy.cpu_load_is_peak.as_ref()))
+        .help("Otherwise it is a snapshot, which does not show whether peaks fit.")
+        .since(4),
     optional!(Plan, policy.manager: "policy.manager", "KVM cluster manager")
         .empty("Pacemaker")
         .help("The software that moves and restarts VMs. It applies only to the platform KVM with Pacemaker.")

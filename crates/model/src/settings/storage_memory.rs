@@ -1,7 +1,9 @@
 //! The memory that storage services use on each host of a hyperconverged cluster.
 
+use std::collections::BTreeSet;
+
 use crate::model::platform::Fact;
-use crate::model::{HostGroup, Plan, StorageKind};
+use crate::model::{HostGroup, Plan, Power, StorageKind};
 use crate::units::{DiskSpace, Memory};
 
 /// The kinds of storage that run services on the hosts.
@@ -82,10 +84,30 @@ fn memory_of(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Option<Fact<Me
         {
             None
         }
+        (StorageKind::Nutanix, _) if lists_controller(plan, host) => None,
         // The controller VM does not shrink with its host.
         (StorageKind::Nutanix, _) => assumed(kind),
         _ => assumed_on(host, kind),
     }
+}
+
+/// Whether a name is that of a Nutanix controller VM.
+#[doc(hidden)]
+pub fn is_controller(name: &str) -> bool {
+    name.starts_with("NTNX-") && name.ends_with("-CVM")
+}
+
+/// Whether each host of a group has its controller among the plan's VMs, where it already counts.
+pub(super) fn lists_controller(plan: &Plan, host: &HostGroup) -> bool {
+    let running = plan
+        .vms
+        .iter()
+        .filter(|vm| vm.count > 0 && vm.power == Power::Running);
+    let homes = running
+        .filter(|vm| is_controller(&vm.name))
+        .flat_map(|vm| &vm.current_hosts);
+    let members: BTreeSet<u32> = homes.filter_map(|name| host.member(name)).collect();
+    !members.is_empty() && members.len() == host.count as usize
 }
 
 /// The assumed memory on this host. Small hosts have fewer drives, so it is at most a quarter of the host.

@@ -165,6 +165,10 @@ pub static VM: &[Field<VmGroup>] = &[
     always!(VmGroup, copies_on: "vms[].copiesOn", "Replica hosts")
         .empty("all hosts reach the disks")
         .since(2),
+    always!(VmGroup, storage_hosts: "vms[].storageHosts", "Hosts with its storage")
+        .empty("every host")
+        .help("The VM runs only on these hosts. Without possible owners, Proxmox VE may still send it elsewhere.")
+        .since(4),
     always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
         .help("A migration copies them. Without a replica, the VM cannot restart on another host.")
         .since(3),

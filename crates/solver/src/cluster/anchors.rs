@@ -71,10 +71,12 @@ impl Builder<'_> {
 
     /// Whether a VM may run on a host of a place, as far as its possible owners say.
     fn owns_in(&self, vm: &VmGroup, by: FailureUnit, place: HostIndex) -> bool {
-        let mut owners = vm.possible_owners.iter();
+        let owners = vm.usable_hosts();
         let is_there = |host| self.cluster.place_by(by, host) == place;
-        vm.possible_owners.is_empty()
-            || owners.any(|name| self.position(name).is_some_and(is_there))
+        owners.is_empty()
+            || owners
+                .iter()
+                .any(|name| self.position(name).is_some_and(is_there))
     }
 
     /// The places with hosts in service, those with most memory first.

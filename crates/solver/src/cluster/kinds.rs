@@ -96,7 +96,7 @@ impl Builder<'_> {
     }
 
     fn allowed_set(&mut self, vm: &VmGroup, place_rule: Option<usize>) -> Option<usize> {
-        let (all, owners) = (self.cluster.hosts.len(), &vm.possible_owners);
+        let (all, owners) = (self.cluster.hosts.len(), vm.usable_hosts());
         let places = place_rule.and_then(|rule| {
             let places = self.anchors.get(&rule)?;
             Some((self.rules.all[rule].by, places.clone()))

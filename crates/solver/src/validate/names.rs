@@ -168,6 +168,7 @@ pub(super) fn check_e1015_unknown_owner(
                 &group.preferred_owners,
             ),
             ("vms[].copiesOn", "replica host", &group.copies_on),
+            ("vms[].storageHosts", "storage host", &group.storage_hosts),
         ];
         for (field, role, names) in owners {
             let unknown = names.iter().find(|name| states.get(name).is_none());

@@ -144,6 +144,7 @@ pub fn headroom(answers: &Answers, headroom: RestartHeadroom) -> Option<String> 
         ),
     };
     Some(match limit {
+        RestartLimit::CpuLoad => format!("{vms} at the measured CPU load per vCPU."),
         RestartLimit::Cpu => format!(
             "{vms} if the restart check must pass with at most {MAX_VCPUS_PER_CORE} \
              vCPUs per core."

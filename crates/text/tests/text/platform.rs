@@ -16,7 +16,7 @@ const INTRODUCTION: &str = "# Platform limits and defaults
 
 You can override any default that has a field in the [plan file](document.md). A question mark flags a value that was
 recalled or assumed and not verified in its source. Hyper-V versions are those of Windows Server.
-For XenServer 9, choose `xenserver-8`. Its limits may be lower than those of your version.
+Some platforms have [further versions](document.md#platform-versions), such as XenServer 9.
 ";
 
 const STORAGE_LIMITS: &str = "

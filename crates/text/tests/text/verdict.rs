@@ -123,7 +123,7 @@ fn who_finds_no_host_is_named() {
 
 /// Two sites of a host each: what holds the disks may be lost with one of them.
 #[test]
-fn a_yes_about_places_says_that_disks_are_left_out() {
+fn a_site_failure_without_storage_is_unconfirmed() {
     let mut plan = plain(&[10, 10], &[(2, 0)]);
     plan.platform = PlatformId::Vsphere8;
 
@@ -135,8 +135,14 @@ fn a_yes_about_places_says_that_disks_are_left_out() {
     plan.hosts[1].site = Some("B".to_owned());
     let known = answers(&plan);
     let text = verdict(&known, &known.levels);
-    assert_eq!(text.headline, "Any 1 of 2 sites can fail.");
-    assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Assumed);
+    assert_eq!(
+        text.headline,
+        "The capacity and restart checks pass, but the storage check is unconfirmed."
+    );
+    assert_eq!(
+        text.summary.state(CheckKind::Storage),
+        CheckState::Unconfirmed
+    );
     let levels = FailoverCapacity::of(&known, &Options::default(), Effort::INTERACTIVE).levels;
     assert_eq!(
         (levels[1].verdict, levels[1].data),

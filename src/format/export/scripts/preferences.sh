@@ -8,15 +8,20 @@ keep() {
   kept="$kept $vm" context=''
 }
 
-# Arguments: id, name, current host, restart host.
-prefer() {
-  id=$1 name=$2 from=$3 to=$4 count=$((count + 1))
-  context="$name: "
+# Counts the VM, and stops unless it runs where the plan expects it.
+check_vm() {
+  context="$name: " count=$((count + 1))
   identify
   locate
   [ "$state $at" = "running $from" ] ||
     stop "The VM is $state on ${at:-no host}, but should be running on $from." \
       'Import a new inventory and export the script again.'
+}
+
+# Arguments: id, name, current host, restart host.
+prefer() {
+  id=$1 name=$2 from=$3 to=$4
+  check_vm
   check_target
   add_preference
   printf '%srestarts on %s if %s fails\n' "$context" "$to" "$from"

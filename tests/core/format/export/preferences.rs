@@ -257,8 +257,41 @@ fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
     lab.run(&text, "").assert_stopped("would move the guest", 0);
     lab.vm("102", "app", "h1 running qemu");
     lab.run(&text, "").assert_stopped("is running on h1", 0);
+}
+
+#[test]
+fn proxmox_8_gets_groups() {
+    let plan = small_first(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
+    let (lab, text) = (Lab::new(), text_of(&plan, KIND));
+    lab.write("groups", r#"[{"group":"g","nodes":"h2,h1"}]"#);
+    lab.run(&text, "").assert_stopped("HA rule g", 0);
     lab.write("groups", "[]");
-    lab.run(&text, "").assert_stopped("Proxmox VE 9", 0);
+    lab.run(&text, "").assert_done(&[
+        "ha-manager groupadd headroom-restart-vm-102 --nodes h2:2,h3:1",
+        "ha-manager set vm:102 --group headroom-restart-vm-102",
+    ]);
+    lab.run(&text, "").assert_done(&[]);
+    lab.run(&text, "--undo").assert_done(&[
+        "ha-manager set vm:102 --delete group",
+        "ha-manager groupremove headroom-restart-vm-102",
+    ]);
+}
+
+#[test]
+fn a_replicated_guest_gets_a_strict_rule_that_later_scripts_keep() {
+    let mut plan = small_first(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
+    plan.vms[1].copies_on = vec!["h3".into()];
+    let text = text_of(&plan, KIND);
+    plan.vms[1].possible_owners = vec!["h2".into(), "h3".into()];
+    let lab = Lab::new();
+    lab.run(&text, "").assert_done(&["ha-manager rules add node-affinity headroom-restart-vm-102 --resources vm:102 --nodes h2,h3 --strict 1"]);
+    lab.run(&text, "").assert_done(&[]);
+    lab.run(&text_of(&plan, KIND), "").assert_done(&[]);
+    lab.write("groups", "[]");
+    lab.run(&text, "").assert_done(&[
+        "ha-manager groupadd headroom-restart-vm-102 --nodes h2,h3 --restricted 1",
+        "ha-manager set vm:102 --group headroom-restart-vm-102",
+    ]);
 }
 
 #[test]

@@ -30,6 +30,7 @@ pub const KNOWN: &[&str] = &[
     "vms.priority",
     "vms.currentHosts",
     "vms.possibleOwners",
+    "vms.storageHosts",
     "vms.preferredOwners",
     "vms.antiAffinity",
     "vms.antiAffinityBy",
@@ -110,6 +111,10 @@ pub const WITHOUT_BEARING: &[&str] = &[
     "policy.haEnabled",
     "policy.scheduler",
     "policy.manager",
+    "policy.cpuLoadMhz",
+    "policy.cpuLoadVcpus",
+    "policy.cpuLoadIsPeak",
+    "platformVersion",
     "importNotes.",
     "pacemaker.",
 ];

@@ -129,6 +129,10 @@ impl Case {
             .map(|group| format!("together{group}"));
         group.affinity_by = self.together_by;
         group.possible_owners = vm.allowed.as_deref().map(named).unwrap_or_default();
+        // Storage limits a VM to some hosts just as a rule does.
+        if vm.priority == Priority::Low && group.possible_owners.len() > 1 {
+            group.storage_hosts = std::mem::take(&mut group.possible_owners);
+        }
         group.preferred_owners = named(&vm.preferred);
         group.copies_on = vm.copies.as_deref().map(named).unwrap_or_default();
         // Local disks without a replica are another reason not to restart. Such a VM could be

@@ -121,8 +121,8 @@ fn on_the_page(plan: &Plan, found: &mut BTreeSet<String>) {
             tried(plan, |plan| edit.apply(plan).is_ok(), found);
         }
     }
-    for platform in PlatformId::all() {
-        let edit = Edit::Text(Field::Platform, platform.facts().key.to_owned());
+    for (key, _) in PlatformId::all().flat_map(PlatformId::choices) {
+        let edit = Edit::Text(Field::Platform, key.to_owned());
         tried(plan, |plan| edit.apply(plan).is_ok(), found);
     }
     let probe = Some(ProbeVm {

@@ -274,7 +274,7 @@ impl Field {
         let vm = |at: usize| plan.vms.get(at);
         let shown = match self {
             Field::Name => Some(Shown::entered(&plan.name)),
-            Field::Platform => Some(Shown::entered(plan.platform_facts().key)),
+            Field::Platform => Some(Shown::entered(plan.platform_key())),
             Field::Host(at, path) => {
                 let group = plan.hosts.get(at);
                 group.map(|group| Shown::of(path, group, plan))
@@ -303,9 +303,9 @@ impl Field {
         match self {
             Field::Name => plan.name = text.to_owned(),
             Field::Platform => {
-                let platform = PlatformId::from_key(text)
-                    .ok_or_else(|| "Choose a platform from the list.".to_owned())?;
-                plan.set_platform(platform);
+                if !plan.set_platform_key(text) {
+                    return Err("Choose a platform from the list.".to_owned());
+                }
             }
             Field::Host(at, path) => write(path, plan.hosts.get_mut(at), text)?,
             Field::Vm(at, IS_DYNAMIC) => {

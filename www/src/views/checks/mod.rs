@@ -71,7 +71,7 @@ fn question(kind: CheckKind) -> &'static str {
         CheckKind::Storage => "Do all disks stay available?",
         CheckKind::Rules => "Can the placement rules be kept?",
         CheckKind::Ha => "Is HA enabled?",
-        CheckKind::Cpu => "Is the vCPU-to-core ratio acceptable?",
+        CheckKind::Cpu => "Are the vCPU-to-core ratio and the measured load acceptable?",
         CheckKind::Inventory => "Is the inventory complete?",
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Outlook;
 use super::step::Cost;
 use crate::assess::checks::CheckState;
-use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores};
+use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores, vcpus_by_load};
 use crate::cluster::{Cluster, VmIndex};
 use crate::model::{
     CheckKind, HostState, ImportNote, NoteResult, Plan, Power, Priority, Scheduler,
@@ -41,6 +41,10 @@ pub enum Fix {
     SetScheduler(Scheduler),
     /// Install restart preferences for this number of VMs.
     InstallPreferences(usize),
+    /// Add rules that limit this number of VMs to the hosts that have their disks.
+    RestrictToDisks(usize),
+    /// Limit the vCPUs per core to what the measured load permits.
+    LimitCpuByLoad(CpuRatio),
 }
 
 impl Fix {
@@ -54,7 +58,10 @@ impl Fix {
 
     /// Whether it follows the steps of its action. Other fixes precede them.
     pub fn comes_last(&self) -> bool {
-        matches!(self, Fix::SetScheduler(_) | Fix::InstallPreferences(_))
+        matches!(
+            self,
+            Fix::SetScheduler(_) | Fix::InstallPreferences(_) | Fix::RestrictToDisks(_)
+        )
     }
 }
 
@@ -81,8 +88,21 @@ pub(super) fn for_unconfirmed(plan: &mut Plan, now: &Outlook, accepts_ratio: boo
     }
     let unread = resolve_notes(plan, &[NoteResult::Unread, NoteResult::NotExported]);
     fixes.extend(unread.into_iter().map(Fix::SupplyInput));
-    if is_open(CheckKind::Cpu) && plan.policy.vcpus_per_core.is_none() {
-        let (vcpus, cores) = vcpus_and_cores(plan, &now.answers.cluster);
+    let (vcpus, cores) = vcpus_and_cores(plan, &now.answers.cluster);
+    if let Some(most) =
+        vcpus_by_load(plan, &now.answers.cluster).filter(|most| vcpus > *most && cores > 0)
+    {
+        // This limit expresses the measured load, so that the search for more capacity can meet it.
+        let limit = CpuRatio::from_thousandths((most * 100 / cores).max(1) * 10);
+        if plan
+            .policy
+            .vcpus_per_core
+            .is_none_or(|present| limit < present)
+        {
+            plan.policy.vcpus_per_core = Some(limit);
+            fixes.push(Fix::LimitCpuByLoad(limit));
+        }
+    } else if is_open(CheckKind::Cpu) && plan.policy.vcpus_per_core.is_none() {
         // One more than the average leaves space for VMs that do not divide evenly.
         let present = CpuRatio::new(vcpus.div_ceil(cores.max(1)) + 1);
         let usual = CpuRatio::new(MAX_VCPUS_PER_CORE);
@@ -131,6 +151,7 @@ fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
             .possible_owners
             .iter()
             .chain(&group.copies_on)
+            .chain(&group.storage_hosts)
             .map(String::as_str);
         let mut names = group.current_host(vm.member).into_iter().chain(named);
         let absent = |name: &str| {

@@ -17,7 +17,7 @@ use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
 use crate::model::{CheckKind, FailureUnit, Plan, Scheduler};
 use crate::packing::budget;
-use crate::scheduler::{RestartState, restart_preferences, supports_preferences, with_preferences};
+use crate::scheduler::{RestartState, restart_preferences, supports_preferences};
 use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
 use crate::units::CpuRatio;
@@ -40,8 +40,12 @@ pub(super) fn fixes<'a>(
 ) -> impl Iterator<Item = Action> + 'a {
     // An import note can leave the check open although the simulation succeeds.
     let is_needed = now.answers.restart.state != RestartState::Pass;
-    let searches: [Search; 4] = [scheduler_mode, preferences, moves, hosts];
-    let searches = searches.into_iter().filter(move |_| is_needed);
+    // Anything but a rule would avoid a host without the disks only by chance.
+    let searches: &[Search] = match &now.answers.restart.finding {
+        Some(finding) if !finding.misplaced.is_empty() => &[preferences],
+        _ => &[scheduler_mode, preferences, moves, hosts],
+    };
+    let searches = searches.iter().filter(move |_| is_needed);
     let found =
         searches.filter_map(move |search| budget::trial(|| search(plan, &now.answers, effort)));
     found.filter(move |action| passes(action) && action.is_fix_for(now))
@@ -94,15 +98,16 @@ fn preferences(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action>
         return None;
     }
     let found = restart_preferences(plan, &answers.cluster, &answers.placement, effort);
-    if found.list.is_empty() || !found.unresolved.is_empty() {
+    if found.vm_count() == 0 || !found.unresolved.is_empty() {
         return None;
     }
-    let plan = with_preferences(plan, &answers.cluster, &found.list);
-    Action::from_fixes(
-        vec![Fix::InstallPreferences(found.list.len())],
-        plan,
-        effort,
-    )
+    let (restricted, pinned) = (found.restrictions.len(), found.list.len());
+    let fixes = [
+        (restricted > 0).then_some(Fix::RestrictToDisks(restricted)),
+        (pinned > 0).then_some(Fix::InstallPreferences(pinned)),
+    ];
+    let plan = found.applied_to(plan, &answers.cluster);
+    Action::from_fixes(fixes.into_iter().flatten().collect(), plan, effort)
 }
 
 fn hosts(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {

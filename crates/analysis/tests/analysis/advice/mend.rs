@@ -205,6 +205,8 @@ fn sites_get_hosts_and_a_witness_in_a_third_place() {
         host.site = Some(if at < 2 { "A" } else { "B" }.to_owned());
     }
     plan.policy.failure_unit = Some(FailureUnit::Site);
+    plan.storage.kind = Some(StorageKind::External);
+    plan.storage.place = Some(WitnessPlace::Elsewhere);
     plan.policy.witness = Some(Witness::None);
     let next = list(&plan);
     let first = &next.actions[0];

@@ -233,6 +233,8 @@ fn equal_votes_in_three_sites_take_a_witness_beside_them() {
         ..VmGroup::new("vm", Memory::from_gib(8), 2)
     }];
     plan.policy.failure_unit = Some(FailureUnit::Site);
+    plan.storage.kind = Some(StorageKind::External);
+    plan.storage.place = Some(WitnessPlace::Elsewhere);
     let next = list(&plan, 1);
     assert_eq!(dangers(&next.now.lacks), ["N3"]);
     let first = &next.actions[0];

@@ -1,4 +1,4 @@
-//! The `cpu` check: the ratio of vCPUs to physical cores after the target failures.
+//! The `cpu` check: the ratio of vCPUs to physical cores, and the measured load, after the target failures.
 
 use std::cmp::Reverse;
 
@@ -6,9 +6,9 @@ use super::words::failures_clause;
 use super::{Check, CheckState};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, FailureUnit};
-use crate::model::{CheckKind, Plan};
+use crate::model::{CheckKind, HostGroup, Plan};
 use crate::settings::PolicyInForce;
-use crate::units::significant;
+use crate::units::{Megahertz, significant};
 
 /// Without a limit in the plan, more vCPUs per core than this are unconfirmed.
 ///
@@ -20,19 +20,82 @@ pub const MAX_VCPUS_PER_CORE: u64 = 8;
 pub fn vcpus_and_cores(plan: &Plan, cluster: &Cluster) -> (u64, u64) {
     let counted = cluster.vms.iter().filter(|vm| vm.unit.is_some());
     let vcpus = counted.map(|vm| u64::from(plan.vms[vm.group].vcpus)).sum();
-    let cores_of = |unit: &FailureUnit| -> u64 {
-        let groups = unit.hosts.iter().map(|host| cluster.host(*host).group);
-        groups.map(|group| u64::from(plan.hosts[group].cores)).sum()
+    (vcpus, remaining(plan, cluster, |host| host.cores.into()))
+}
+
+/// The least that the target failures leave of an amount that each host has.
+fn remaining(plan: &Plan, cluster: &Cluster, amount: fn(&HostGroup) -> u64) -> u64 {
+    let of_unit = |unit: &FailureUnit| {
+        let hosts = unit
+            .hosts
+            .iter()
+            .map(|host| &plan.hosts[cluster.host(*host).group]);
+        hosts.map(amount).fold(0, u64::saturating_add)
     };
-    let mut cores: Vec<u64> = cluster.failure_units.iter().map(cores_of).collect();
-    sort_by_key(&mut cores, |cores| Reverse(*cores));
-    (
-        vcpus,
-        cores.into_iter().skip(cluster.failures as usize).sum(),
-    )
+    let mut amounts: Vec<u64> = cluster.failure_units.iter().map(of_unit).collect();
+    sort_by_key(&mut amounts, |amount| Reverse(*amount));
+    amounts
+        .into_iter()
+        .skip(cluster.failures as usize)
+        .fold(0, u64::saturating_add)
+}
+
+fn remaining_capacity(plan: &Plan, cluster: &Cluster) -> Megahertz {
+    Megahertz::new(remaining(plan, cluster, |host| {
+        host.clock.times(host.cores.into()).mhz()
+    }))
+}
+
+/// The most vCPUs whose measured load fits after the target failures. `None`: no load was measured.
+#[doc(hidden)]
+pub fn vcpus_by_load(plan: &Plan, cluster: &Cluster) -> Option<u64> {
+    plan.vcpus_within(remaining_capacity(plan, cluster))
+}
+
+/// Whether the default ratio applies. A limit or a measured peak replaces it, but a snapshot does not.
+#[doc(hidden)]
+pub fn uses_default_ratio(plan: &Plan) -> bool {
+    !has_peak(plan) && PolicyInForce::of(plan).vcpus_per_core.value.is_none()
+}
+
+fn has_peak(plan: &Plan) -> bool {
+    plan.policy.cpu_load_is_peak == Some(true)
+        && plan.cpu_load_of(1).is_some_and(|load| load.mhz() > 0)
 }
 
 pub(super) fn check(plan: &Plan, cluster: &Cluster) -> Check {
+    let ratio = check_ratio(plan, cluster);
+    match check_load(plan, cluster) {
+        None => ratio,
+        Some(load) if load.state == CheckState::Pass => ratio.and(load.reason()),
+        Some(load) => load.worst_of(ratio),
+    }
+}
+
+/// An overload is unconfirmed and not failed, because the VMs still restart.
+fn check_load(plan: &Plan, cluster: &Cluster) -> Option<Check> {
+    let load = plan.cpu_load_of(vcpus_and_cores(plan, cluster).0)?.mhz();
+    let capacity = Some(remaining_capacity(plan, cluster).mhz()).filter(|mhz| *mhz > 0)?;
+    let percent = (u128::from(load) * 100).div_ceil(capacity.into());
+    let [used, available] = [load, capacity].map(|mhz| significant(mhz as f64 / 1000.0));
+    let clause = failures_clause(cluster, cluster.failures);
+    let finding = format!(
+        "The measured CPU load is {percent}% of capacity if {clause} ({used} of {available} GHz)."
+    );
+    let check = if load > capacity {
+        Check::new(CheckKind::Cpu, CheckState::Unconfirmed, finding)
+            .and("The VMs would run slowly.")
+    } else {
+        Check::new(CheckKind::Cpu, CheckState::Pass, finding)
+    };
+    Some(check.and(if has_peak(plan) {
+        "The load is a measured peak."
+    } else {
+        "The load is a snapshot, so peaks may be higher."
+    }))
+}
+
+fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
     let (vcpus, cores) = vcpus_and_cores(plan, cluster);
     if cores == 0 {
         return Check::new(
@@ -50,7 +113,7 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster) -> Check {
     let finding = format!("The vCPU-to-core ratio is {ratio} if {clause}.");
     let new = |state| Check::new(CheckKind::Cpu, state, finding.as_str());
     let Some(limit) = PolicyInForce::of(plan).vcpus_per_core.value else {
-        return if vcpus > cores * MAX_VCPUS_PER_CORE {
+        return if vcpus > cores * MAX_VCPUS_PER_CORE && !has_peak(plan) {
             new(CheckState::Unconfirmed).and(format!(
                 "That is above {MAX_VCPUS_PER_CORE}:1, and the plan sets no limit. Set one to confirm it."
             ))

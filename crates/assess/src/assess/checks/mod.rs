@@ -7,6 +7,7 @@ mod capacity;
 mod check;
 pub mod cpu;
 mod ha;
+mod inventory;
 mod memory_basis;
 mod quorum;
 mod restart;
@@ -24,7 +25,7 @@ pub use summary::{Summary, SummaryStatus, WITH_PROPOSED};
 
 use super::{Answers, Basis};
 use crate::base::problem::Problem;
-use crate::base::words::{capitalised, counted, vms};
+use crate::base::words::capitalised;
 use crate::model::{CheckKind, ImportNote, Plan};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
@@ -36,6 +37,10 @@ use summary::Exemption;
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Findings {
     notes: Vec<ImportNote>,
+    /// The name of the platform, if the import guessed it.
+    guessed_platform: Option<&'static str>,
+    /// Whether HA may enforce the affinity rules that were imported as soft.
+    may_enforce_affinity: bool,
     /// The problems that report an exceeded platform limit.
     limits: Vec<Problem>,
     /// The codes of all warnings.
@@ -52,7 +57,9 @@ impl Findings {
     pub(super) fn new(plan: &Plan, problems: &[Problem]) -> Findings {
         let limits = problems.iter().filter(|one| capacity::is_limit(one));
         Findings {
-            notes: plan.import_notes.clone(),
+            notes: inventory::effective_notes(plan),
+            guessed_platform: inventory::guessed_platform(plan),
+            may_enforce_affinity: rules::may_enforce_affinity(plan),
             limits: limits.cloned().collect(),
             warnings: problems.iter().map(|problem| problem.code.0).collect(),
             ..Findings::default()
@@ -78,15 +85,16 @@ impl Answers {
             _ => self.check(*kind, levels).with_notes(&self.findings.notes),
         };
         let checks = CheckKind::ALL.iter().map(check).collect();
-        if let Some(exemption) = exemption {
+        if let Some(exemption) = exemption.filter(|_| !inventory::lacks_all_vms(self)) {
             return Summary::exempt(checks, exemption);
         }
         let (success, tight) = (self.success(), self.why_tight(levels));
         let summary = Summary::new(checks, &success, tight);
-        match self.basis {
+        let summary = match self.basis {
             Basis::Planned => summary.for_proposed_placement(&success, tight),
             Basis::Given | Basis::Completed(_) => summary,
-        }
+        };
+        inventory::qualify(summary, self.findings.guessed_platform)
     }
 
     /// Why a level's failures are not survived, if capacity, quorum or storage is known to prevent it.
@@ -137,7 +145,7 @@ impl Answers {
         self.restart = self.simulator.check(&self.cluster, &self.placement);
         self.findings.settled = vec![
             (restart::impossible_overcommit(plan).into_iter())
-                .fold(restart::check(self), Check::worst_of),
+                .fold(restart::check(plan, self), Check::worst_of),
             storage::check(plan, self),
             ha::check(plan, &self.cluster),
             cpu::check(plan, &self.cluster),
@@ -178,25 +186,13 @@ impl Answers {
             CheckKind::Capacity => capacity::check(self, levels),
             CheckKind::Quorum => quorum::check(self, self.target()),
             CheckKind::Rules => rules::check(self, levels),
-            CheckKind::Inventory => self.inventory(),
+            CheckKind::Inventory => inventory::check(self),
             _ => {
                 let settled = self.findings.settled.iter().find(|one| one.kind == kind);
                 settled.cloned().unwrap_or_else(|| {
                     Check::new(kind, CheckState::Unconfirmed, "This was not evaluated.").blocking()
                 })
             }
-        }
-    }
-
-    fn inventory(&self) -> Check {
-        let hosts = counted(self.cluster.hosts.len() as u64, "host", "hosts");
-        let vms = vms(self.cluster.vms.len() as u64);
-        if check::was_read(&self.findings.notes, CheckKind::Inventory) {
-            let finding = format!("The import skipped nothing. The plan has {hosts} and {vms}.");
-            Check::new(CheckKind::Inventory, CheckState::Pass, finding)
-        } else {
-            let finding = format!("The plan is assumed to be complete, with {hosts} and {vms}.");
-            Check::new(CheckKind::Inventory, CheckState::Assumed, finding)
         }
     }
 
@@ -208,7 +204,18 @@ impl Answers {
             return format!("All VMs fit as long as {clause}");
         }
         let any = capitalised(&words::any_of(cluster, target));
-        format!("{any} can fail{}", words::order(cluster, target))
+        let running = cluster.vms.iter().filter(|vm| !vm.is_stopped);
+        let (all, protected) = (
+            running.clone().count(),
+            running
+                .filter(|vm| vm.restarts || vm.restarts_if_room)
+                .count(),
+        );
+        let mut success = format!("{any} can fail{}", words::order(cluster, target));
+        if (1..all).contains(&protected) {
+            success += &format!(" (HA protects only {protected} of {all} VMs)");
+        }
+        success
     }
 
     /// Why a cluster that meets its target is only tight, as a clause.

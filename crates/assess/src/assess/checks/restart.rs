@@ -6,14 +6,17 @@ use crate::assess::Answers;
 use crate::base::words::{counted, verb};
 use crate::cluster::{Cluster, HostIndex};
 use crate::model::{CheckKind, Plan, PlatformId, Scheduler, VmGroup, VmMemory};
-use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState};
+use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restrictions};
 use crate::settings::choices::Choice;
 use crate::units::Percent;
 
 const BY_RESERVATION: &str =
     "vSphere HA admits a VM by its reservation plus overhead, not by its configured memory.";
 
-pub(super) fn check(answers: &Answers) -> Check {
+const BY_VERSION: &str = "It depends on the version, because pve-ha-manager counts guests outside HA only since 5.1.2. \
+    Choose your version as the platform, or collect the cluster with the current proxmox-ve.sh.";
+
+pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let (result, simulator) = (&answers.restart, &answers.simulator);
     let state = match (result.state, result.evidence) {
         (_, Evidence::NothingToRestart) => CheckState::NotApplicable,
@@ -36,7 +39,14 @@ pub(super) fn check(answers: &Answers) -> Check {
             new("Every VM restarts in any order, with any scheduler that checks capacity.")
         }
         (_, Evidence::Guarantee) => new("Every VM restarts in any order."),
-        (_, Evidence::Simulation) => new(&format!("Every VM restarts in a simulation of {name}.")),
+        (_, Evidence::Simulation) => new(&format!("Every VM restarts in a simulation of {name}."))
+            .and(missing_rules(plan, answers)),
+        (_, Evidence::NotModeled) if plan.platform == PlatformId::Proxmox && scheduler != Scheduler::Any => {
+            new("A failure splits an affinity group, so HA may migrate running guests afterward.")
+                .and("Check the anti-affinity rules of its members, including stopped ones.")
+        }
+        (_, Evidence::NotModeled) if !simulator.is_pacemaker => new("Whether every VM restarts depends on the preferred owners.")
+            .and("Some restart orders leave a VM down, and the preferences were not shown to prevent all of them."),
         (_, Evidence::NotModeled) => new("Pacemaker's choice of hosts cannot be predicted exactly.")
             .and("Every VM restarts in the simulation, but the result depends on constraint scores or ties that the plan does not contain.")
             .and("Confirm it with crm_simulate."),
@@ -49,6 +59,25 @@ pub(super) fn check(answers: &Answers) -> Check {
         check
     } else {
         check.and("The plan specifies no scheduler, so the platform's default is assumed.")
+    }
+}
+
+/// A warning about guests that reach a node with their disks only because of the present load.
+fn missing_rules(plan: &Plan, answers: &Answers) -> String {
+    match restrictions::find(
+        plan,
+        &answers.simulator,
+        &answers.cluster,
+        &answers.placement,
+    )
+    .len()
+    {
+        0 => String::new(),
+        count => format!(
+            "No HA rule keeps {} on the nodes that have the disks, so starting another guest can change \
+             this. Export the restart preferences to add the rules.",
+            counted(count as u64, "VM", "VMs")
+        ),
     }
 }
 
@@ -100,9 +129,20 @@ fn failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Che
     let what = what_goes_wrong(cluster, prediction, &action);
     let finding = format!("If {clause}, {subject} {what}.");
     let check = Check::new(CheckKind::Restart, state, finding);
-    let check = check.and(what_is_short(cluster, prediction));
+    let mut check = check.and(what_is_short(cluster, prediction));
+    if answers.simulator.needs_manual_shutdowns(cluster) {
+        check = check.and("This platform does not stop VMs of a lower priority, so someone must shut them down first.");
+    }
     check.and(match scheduler {
         _ if is_certain || prediction.kind == PredictionKind::StrandingOrder => "",
+        _ if answers.simulator.depends_on_version(
+            cluster,
+            &answers.placement,
+            &prediction.failed,
+        ) =>
+        {
+            BY_VERSION
+        }
         Scheduler::FewestGroups => "It depends on the order in which the VMs start.",
         Scheduler::ProxmoxDynamic => "It depends on the load at the time of the failure.",
         _ => "It depends on details of the cluster's rules that the plan does not contain.",
@@ -140,6 +180,13 @@ pub fn what_goes_wrong(
 pub fn what_is_short(cluster: &Cluster, prediction: &Prediction) -> String {
     if let (Some(vm), Some(lack)) = (prediction.stranded.first(), prediction.shortfall) {
         let name = vm_name(cluster, *vm);
+        if let Some(host) = prediction.wrong_host(*vm) {
+            return format!(
+                "It sends {name} to {}, which lacks its disks. Limit {name} to the nodes that have them, with a \
+                 strict node affinity rule or, on Proxmox VE 8, a restricted HA group.",
+                cluster.host_name(host)
+            );
+        }
         let needed = shortfall(lack.dimension, lack.needed);
         return match lack.most_free {
             Some(free) => format!(

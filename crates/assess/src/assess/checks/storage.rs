@@ -4,7 +4,7 @@ use super::words::{failure_noun, failures_clause, host_names};
 use super::{Check, CheckState};
 use crate::assess::Answers;
 use crate::base::words::{are, counted};
-use crate::model::{CheckKind, Plan, StorageKind, VmGroup};
+use crate::model::{CheckKind, FailureUnit, Plan, StorageKind, VmGroup};
 use crate::settings::choices::Choice;
 use crate::survival::Health;
 use crate::survival::storage::{Data, Pool};
@@ -12,6 +12,11 @@ use crate::units::{DiskSpace, shown};
 
 pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let Some(data) = &answers.ground.data else {
+        if answers.cluster.failure_unit == FailureUnit::Site && answers.target() > 0 {
+            let finding = "The plan specifies no storage, so the disks may fail with a site.";
+            return new(CheckState::Unconfirmed, finding)
+                .and("Enter the storage type and its location.");
+        }
         let storage = match failure_noun(&answers.cluster, 1).as_str() {
             "host" => "Shared storage".to_owned(),
             noun => format!("Shared storage that survives a {noun} failure"),

@@ -2,10 +2,11 @@
 
 use headroom::format::{document, link};
 use headroom::model::{
-    CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, PlatformId, StorageKind,
-    Witness,
+    CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, PlatformId, PlatformVersion,
+    StorageKind, Witness,
 };
 use headroom::settings::choices::Choice;
+use headroom::settings::host::host_reserve;
 use headroom::units::{CpuRatio, DiskSpace};
 use headroom::{CheckState, Summary, SummaryStatus};
 use test_support::plain::{answers, plain};
@@ -163,6 +164,8 @@ fn an_unknown_witness_location_blocks_a_requirement() {
             .for_each(|(at, host)| host.site = Some(format!("s{}", at % 2)));
         plan.policy.failure_unit = Some(FailureUnit::Site);
         plan.policy.witness = Some(Witness::FileShare);
+        plan.storage.kind = Some(StorageKind::External);
+        plan.storage.place = Some(headroom::model::WitnessPlace::Elsewhere);
     });
     assert_eq!(
         concern(&summary),
@@ -256,4 +259,52 @@ fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
         );
     }
     assert!(statuses.len() >= 4, "{statuses:?}");
+}
+
+#[test]
+fn a_site_failure_needs_specified_storage() {
+    let summary = changed(|plan| {
+        plan.policy.failure_unit = Some(FailureUnit::Site);
+        for host in &mut plan.hosts {
+            host.site = Some(format!("site of {}", host.name));
+        }
+    });
+    assert_eq!(
+        concern(&summary),
+        (CheckKind::Storage, CheckState::Unconfirmed, false)
+    );
+}
+
+#[test]
+fn a_listed_controller_vm_counts_once_even_without_names() {
+    let mut plan = healthy();
+    plan.set_platform(PlatformId::NutanixAhv);
+    plan.hosts.iter_mut().for_each(|host| host.reserve = None);
+    let reserved_gib = |plan: &Plan| -> u64 {
+        let each = plan
+            .hosts
+            .iter()
+            .map(|host| host_reserve(plan, host).value.kib() * u64::from(host.count));
+        each.sum::<u64>() >> 20
+    };
+    let before = reserved_gib(&plan);
+    plan.vms[0].name = "NTNX-1-A-CVM".into();
+    for plan in [link::anonymized(&plan), link::without_names(&plan), plan] {
+        assert_eq!(reserved_gib(&plan), before - 32);
+    }
+}
+
+#[test]
+fn a_platform_version_is_stored_beside_its_base_platform() {
+    for version in PlatformVersion::all() {
+        let mut plan = healthy();
+        assert!(plan.set_platform_key(version.key()));
+        let text = document::encode(&plan);
+        assert_eq!(document::decode(&text).unwrap(), plan);
+        assert_eq!(link::decode(&link::encode(&plan)).unwrap(), plan);
+        assert!(document::decode(&text.replace(version.key(), "xenserver-99")).is_err());
+        plan.platform = PlatformId::Ganeti;
+        assert_eq!(plan.platform_facts().id, PlatformId::Ganeti);
+        assert!(!document::encode(&plan).contains("platformVersion"));
+    }
 }

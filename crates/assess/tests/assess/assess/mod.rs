@@ -5,6 +5,7 @@ mod answers;
 mod blocking_rules;
 mod by_site;
 mod checks;
+mod cpu_load;
 mod further;
 mod laws;
 pub(crate) mod oracle;

@@ -4,6 +4,7 @@ mod examples;
 mod guarantee;
 #[cfg(not(target_family = "wasm"))]
 mod pacemaker;
+mod platforms;
 mod remedies;
 
 use headroom::cluster::{Cluster, HostIndex, Placement};

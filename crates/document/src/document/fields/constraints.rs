@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::model::PlatformId;
+use crate::model::{PlatformId, PlatformVersion};
 use crate::settings::choices::Choice;
 
 /// A VM has fixed or dynamic memory.
@@ -30,6 +30,14 @@ pub(super) fn two_overheads() -> Value {
 /// The keys of all platforms.
 pub(super) fn platforms() -> Vec<&'static str> {
     PlatformId::all().map(|id| id.facts().key).collect()
+}
+
+/// The keys of all platform versions, and `null`.
+pub(super) fn platform_versions() -> Vec<Option<&'static str>> {
+    PlatformVersion::all()
+        .map(|version| Some(version.key()))
+        .chain([None])
+        .collect()
 }
 
 /// The keys of the platforms that version 1 does not know.

@@ -224,7 +224,16 @@ impl Collected {
         } else if vm.restarts() && vm.power == Power::Running {
             self.limited.insert(index);
         }
-        self.restrict(index, &hosts);
+        // Proxmox VE's HA manager knows rules but not storage, so the plan keeps them apart.
+        if self.plan.platform != PlatformId::Proxmox {
+            return self.restrict(index, &hosts);
+        }
+        let vm = &mut self.plan.vms[index];
+        hosts.retain(|host| vm.storage_hosts.is_empty() || vm.storage_hosts.contains(host));
+        if hosts.is_empty() {
+            return self.flag_vm(NO_HOST, index);
+        }
+        vm.storage_hosts = hosts;
     }
 
     /// Sets a VM's preferred hosts from their ranks, highest first. Its current host wins ties.
@@ -252,7 +261,11 @@ impl Collected {
             .zip(second)
             .is_some_and(|(first, second)| first.1 == second.1);
         vm.preferred_owners = ranks.into_iter().map(|(host, _)| host).collect();
-        if is_tie {
+        // Proxmox VE recovers stopped guests too, which changes where the others go.
+        if is_tie && vm.restarts() && self.plan.platform == PlatformId::Proxmox {
+            let name = vm.name.clone();
+            self.flag(EQUAL_PREFERENCES, &name);
+        } else if is_tie {
             self.flag_vm(EQUAL_PREFERENCES, index);
         }
     }
@@ -338,7 +351,7 @@ impl Collected {
         self.limited_disks = warning(
             &self.limited,
             code::LOST_MEANING,
-            "Only some hosts can reach the disks of these VMs, so those hosts are their possible owners",
+            "Only some hosts can reach the disks of these VMs, so they can run only there",
             "Attach the storage to all hosts if the VMs should restart on any of them.",
         );
     }

@@ -14,10 +14,11 @@ use super::fields::{Fields, items, of_type};
 use super::{Collected, proxmox_storage};
 use crate::base::problem::Problem;
 use crate::model::{
-    CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, Power, RuleKind,
-    Scheduler, VmGroup,
+    CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, PlatformVersion, Power,
+    RuleKind, Scheduler, VmGroup,
 };
-use crate::units::{DiskSpace, Memory};
+use crate::units::{DiskSpace, Megahertz, Memory};
+use crate::vendors::proxmox_config::{MAX_RULES, too_many_rules};
 
 pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     let corosync = envelope.optional("corosync").map(Corosync::parse);
@@ -35,16 +36,28 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     let managed = envelope.records("ha-resources")?;
     for resource in &managed {
         if let Some(index) = cluster.vm(resource.text("sid")) {
-            cluster.plan.vms[index].highly_available = resource.text("state") != "ignored";
+            // The manager leaves a disabled resource on its failed node.
+            cluster.plan.vms[index].highly_available =
+                !matches!(resource.text("state"), "ignored" | "disabled");
         }
     }
     flag_ha_states(&mut cluster, &resources);
     apply_status(&mut cluster, &status);
-    for rule in envelope.records("ha-rules")? {
+    let rules = envelope.records("ha-rules")?;
+    if rules.len() > MAX_RULES {
+        return Err(too_many_rules());
+    }
+    for rule in rules {
         add_rule(&mut cluster, &rule);
     }
     apply_groups(&mut cluster, &managed, &envelope.records("ha-groups")?);
     set_scheduler(&mut cluster, &envelope.object("scheduler")?);
+    cluster.plan.platform_version = envelope
+        .optional("versions")
+        .and_then(|text| version(&cluster, text));
+    if let Some(load) = cpu_load(&cluster, &resources) {
+        cluster.plan.set_cpu_load(load, false);
+    }
     proxmox_storage::read(&mut cluster, envelope, &resources)?;
     match corosync {
         Some(corosync) => {
@@ -59,6 +72,44 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
         None => {}
     }
     Ok(cluster)
+}
+
+/// Reads lines such as `pve1 5.0.8`. Any online node can become the manager, so all must agree.
+fn version(cluster: &Collected, text: &str) -> Option<PlatformVersion> {
+    let releases: BTreeMap<&str, &str> = text
+        .lines()
+        .filter_map(|line| line.split_once(' '))
+        .collect();
+    let online = cluster
+        .plan
+        .hosts
+        .iter()
+        .filter(|host| host.state != HostState::Offline);
+    let mut versions = online.map(|host| {
+        PlatformVersion::from_release(PlatformId::Proxmox, releases.get(host.name.as_str())?)
+    });
+    let first = versions.next()?;
+    first.filter(|_| versions.all(|other| other == first))
+}
+
+/// The load of all online nodes, if each reports the share of its CPUs that is in use.
+pub(crate) fn cpu_load(cluster: &Collected, resources: &[Value]) -> Option<Megahertz> {
+    let mut loads = BTreeMap::new();
+    for node in of_type(resources, "node").filter(|node| node.text("status") == "online") {
+        let index = cluster.host(node.text("node"))?;
+        let share = node
+            .field("cpu")
+            .as_f64()
+            .or_else(|| node.text("cpu").parse().ok());
+        let share = share.filter(|share| *share >= 0.0)?.min(1.0);
+        let host = &cluster.plan.hosts[index];
+        loads.insert(
+            index,
+            share * host.clock.times(host.cores.into()).mhz() as f64,
+        );
+    }
+    let total = libm::round(loads.values().sum()) as u64;
+    (total > 0).then(|| Megahertz::new(total))
 }
 
 /// The id by which HA addresses a row of `/cluster/resources`, such as `vm:100` for `qemu/100`.
@@ -261,11 +312,23 @@ fn apply_nodes(cluster: &mut Collected, index: usize, nodes: &str, is_strict: bo
     if is_strict {
         cluster.restrict(index, &ranks.keys().cloned().collect::<Vec<_>>());
     }
+    // If no other node is permitted, the lowest priority is the same as no preference.
+    if is_strict || ranks.len() == cluster.plan.hosts.len() {
+        let lowest = ranks.values().min().copied();
+        if ranks.values().filter(|rank| Some(**rank) != lowest).count() > 1 {
+            ranks.retain(|_, rank| Some(*rank) != lowest);
+        }
+    }
     cluster.prefer(index, ranks.into_iter().collect());
 }
 
 /// `crs` is an object, or a property string such as `ha=static`.
 fn set_scheduler(cluster: &mut Collected, crs: &Value) {
+    if crs.is("ha-auto-rebalance")
+        || items(crs.as_str().unwrap_or_default()).any(|item| item == "ha-auto-rebalance=1")
+    {
+        cluster.note(CheckKind::Restart, NoteResult::Read, "Automatic rebalancing is on. The result applies to the collected placement, which HA can change.");
+    }
     let in_string = crs
         .as_str()
         .and_then(|text| items(text).find_map(|item| item.strip_prefix("ha=")));

@@ -12,7 +12,8 @@ use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
 use crate::base::problem::Problem;
 use crate::model::{CheckKind, HostState, NoteResult, Protection, StorageKind};
-use crate::units::DiskSpace;
+use crate::settings::host::host_reserve;
+use crate::units::{DiskSpace, Memory};
 
 #[derive(Default)]
 struct Storage<'a> {
@@ -91,6 +92,17 @@ pub(super) fn read(
             None => cluster.flag_vm(UNKNOWN_DISKS, index),
         }
     }
+    let volumes = configs
+        .values()
+        .flatten()
+        .filter(|(_, value)| !value.contains("media=cdrom"))
+        .filter_map(|(_, value)| value.trim().split_once(':'));
+    let used: BTreeSet<&str> = volumes.map(|(name, _)| name).collect();
+    let pools = used
+        .iter()
+        .filter_map(|name| storages.get(name))
+        .filter(|storage| storage.plugin == "zfspool");
+    let zfs_nodes = pools.flat_map(|pool| &pool.nodes).collect();
     if envelope.optional("ceph-pools").is_some()
         && (plugins.contains("rbd") || plugins.contains("cephfs"))
     {
@@ -109,7 +121,26 @@ pub(super) fn read(
     {
         cluster.plan.storage.kind = Some(StorageKind::External);
     }
+    reserve_zfs_cache(cluster, &zfs_nodes);
     Ok(())
+}
+
+/// Adds the default limit of the ZFS cache to the reserve. Source: pve-docs, `local-zfs.adoc`.
+fn reserve_zfs_cache(cluster: &mut Collected, nodes: &BTreeSet<&String>) {
+    const ASSUMED_CACHE: Finding = (
+        CheckKind::Capacity,
+        NoteResult::Read,
+        "The reserve of {} includes an assumed ZFS cache of 10% of memory, at most 16 GiB. Nodes installed before Proxmox VE 8.1 use up to 50%.",
+    );
+    for index in 0..cluster.plan.hosts.len() {
+        let host = &cluster.plan.hosts[index];
+        if nodes.contains(&host.name) {
+            let cache = Memory::from_mib(host.memory.kib() / 1024 / 10).min(Memory::from_gib(16));
+            let (name, reserve) = (host.name.clone(), host_reserve(&cluster.plan, host).value);
+            cluster.raise_reserve(index, reserve.plus(cache));
+            cluster.flag(ASSUMED_CACHE, &name);
+        }
+    }
 }
 
 /// Applies a guest's disks and devices, and returns the types of its shared storage.

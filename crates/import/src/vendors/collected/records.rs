@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::Collected;
 use super::merge::merge;
 use crate::facts::Origin;
+use crate::host_evidence::HostPlatform;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
 use crate::model::{CheckKind, NoteResult, PlacementRule, Plan};
 use crate::options::Options;
@@ -46,6 +47,11 @@ impl Inventory {
                         has_cluster_column: true,
                         cores_assumed,
                         hides_processor: cluster.hides_processor,
+                        platform: HostPlatform {
+                            of_format: Some(cluster.plan.platform),
+                            named: cluster.is_version_known.then_some(cluster.plan.platform),
+                            ..HostPlatform::default()
+                        },
                         ..HostRecord::from(host.clone())
                     },
                 ));
@@ -126,9 +132,15 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
     if from.platform == plan.platform {
         policy.scheduler = new.scheduler.or(policy.scheduler);
         plan.pacemaker.clone_from(&from.pacemaker);
+        plan.platform_version = from.platform_version.or(plan.platform_version);
     }
     if new.witness.is_some() || new.two_node.is_some() {
         policy.two_node = new.two_node;
+    }
+    if new.cpu_load.is_some() {
+        policy.cpu_load = new.cpu_load;
+        policy.cpu_load_vcpus = new.cpu_load_vcpus;
+        policy.cpu_load_is_peak = new.cpu_load_is_peak;
     }
     policy.witness = new.witness.or(policy.witness);
     policy.quorum = new.quorum.or(policy.quorum);

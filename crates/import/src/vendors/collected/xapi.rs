@@ -14,8 +14,8 @@ use super::fields::{Fields, items};
 use crate::base::problem::Problem;
 use crate::decode::csv::too_many_rows;
 use crate::model::{
-    CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, Power, Priority,
-    StorageKind, VmGroup,
+    CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, PlatformVersion, Power,
+    Priority, StorageKind, VmGroup,
 };
 use crate::settings::processors::vendor;
 use crate::units::Memory;
@@ -36,6 +36,13 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     let name = Some(pool.text("name-label")).filter(|name| !name.is_empty());
     let mut cluster = Collected::new(name.unwrap_or("Pool"), platform);
     cluster.has_only_threads = true;
+    let version = |host: &Value| {
+        PlatformVersion::from_release(
+            platform,
+            entry(host.text("software-version"), "product_version")?,
+        )
+    };
+    cluster.plan.platform_version = hosts.iter().map(version).min().flatten();
     cluster.plan.policy.ha_enabled = Some(pool.is("ha-enabled"));
     if pool.is("ha-enabled") && pool.is("ha-overcommitted") {
         cluster.note(

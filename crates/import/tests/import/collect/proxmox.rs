@@ -176,10 +176,16 @@ fn groups_priorities_replication_and_ceph_are_read() {
             (PIN, preference),
             ("scsi1: san:", "scsi1: tank:"),
             ("replication\n[]", job),
+            ("65498251264", "34359738368"),
         ],
     );
     assert_eq!(vm(&plan, "db").preferred_owners, ["pve1", "pve3"]);
     assert_eq!(vm(&plan, "db").copies_on, ["pve3"]);
+    assert_eq!(
+        plan.hosts[0].reserve,
+        Some(headroom::Memory::from_mib(2048 + 6553)),
+        "with the ZFS cache"
+    );
     expect_safe(&plan);
 
     let ceph = "@@ etc/ceph.conf\n@@ nodes/localhost/ceph/mon\n[{},{},{}]\n@@ nodes/localhost/ceph/pool\n\
@@ -247,7 +253,7 @@ fn resources_alone_show_ha_states_and_nodes_without_storage() {
         r#""shared":0,"content":"images,rootdir""#,
         r#""shared":0,"content":"iso""#,
     ));
-    assert_eq!(vm(&plan, "db").possible_owners, ["pve1", "pve2"]);
+    assert_eq!(vm(&plan, "db").storage_hosts, ["pve1", "pve2"]);
     expect(&plan, Capacity, Fail, "no storage on pve3");
     for (state, result) in [("error", Fail), ("freeze", Unconfirmed)] {
         expect(
@@ -316,4 +322,76 @@ fn overlapping_rules_all_apply() {
     let plan = |rules: &str| opened(&[("resources.json", &spread), ("rules.cfg", rules)], "").plan;
     expect(&plan(&triangle), Rules, Fail, "triangle");
     expect_unconfirmed(&plan(&rule("a", "vm:100,vm:101")), &[Storage]);
+}
+
+#[test]
+fn secrets_stay_out_of_the_link() {
+    stand_in("pve-secrets").check_secrets(
+        &script("proxmox-ve.sh"),
+        &[
+            (r#""type":"#, r#""comment":"S3CRET","tags":"S3CRET","#),
+            (r#""crs":"#, r#""http_proxy":"http://user:S3CRET@proxy","#),
+            (
+                "ide2:",
+                "#S3CRET\ncipassword: S3CRET\nsshkeys: S3CRET\nargs: -spice password=S3CRET\n",
+            ),
+            ("nodelist {", "key: S3CRET\n"),
+        ],
+    );
+}
+
+#[test]
+fn the_version_is_known_if_all_nodes_agree() {
+    let (cluster, script) = (stand_in("pve-version"), script("proxmox-ve.sh"));
+    for (releases, key) in [
+        (["4.0.7"; 3], "proxmox-ve-8"),
+        (["5.0.8", "5.1.1", "5.1.0"], "proxmox-ve-9.0"),
+        (["5.1.2", "5.1.10", "5.2.0"], "proxmox-ve-9.2"),
+        (["5.2.0", "5.0.8", "5.2.0"], "proxmox-ve"),
+        (["5.2.0", "5.2.0", ""], "proxmox-ve"),
+    ] {
+        let mut files = String::new();
+        for (node, release) in (1..).zip(releases) {
+            let packages = format!(
+                r#"[{{"Package":"pve-ha-manager","OldVersion":"{release}","Version":"6.0"}}]"#
+            );
+            files += &format!(
+                "@@ etc/nodes/pve{node}/config\n#\n@@ nodes/pve{node}/apt/versions\n{packages}\n"
+            );
+        }
+        files += "@@ cluster/options";
+        assert_eq!(
+            cluster
+                .plan(&script, &[("@@ cluster/options", &files)])
+                .platform_key(),
+            key
+        );
+    }
+}
+
+#[test]
+fn the_cpu_load_is_a_snapshot_of_all_nodes() {
+    let (from, to) = (r#""maxcpu":32"#, r#""maxcpu":32,"cpu":0.75"#);
+    for plan in [
+        opened(&[("resources.json", &edited(resources(), from, to))], "").plan,
+        stand_in("pve-load").plan(&script("proxmox-ve.sh"), &[(from, to)]),
+    ] {
+        assert_eq!(plan.policy.cpu_load.unwrap().mhz(), 180_000);
+        expect(&plan, headroom::model::CheckKind::Cpu, Unconfirmed, "busy");
+    }
+}
+
+#[test]
+fn a_rules_file_may_be_empty_but_has_a_limit() {
+    let open =
+        |rules: &str| opened(&[("resources.json", resources()), ("rules.cfg", rules)], "").plan;
+    assert!(super::summary(&open("")).state(Rules).is_acceptable());
+    let rule = |number| {
+        format!("resource-affinity: r{number}\n\tresources vm:100,vm:101\n\taffinity negative\n")
+    };
+    let rules: String = (0..10_000).map(rule).collect();
+    // The first rule becomes the anti-affinity group of its VMs.
+    assert_eq!(open(&rules).rules.len(), 9_999);
+    let refusal = headroom::read_plan(rules + &rule(10_000)).unwrap_err();
+    assert!(format!("{refusal:?}").contains("10000 HA rules"));
 }

@@ -124,3 +124,36 @@ fn xen_orchestra_control_domains_are_reserves() {
         (1, Some(Memory::from_gib(6)))
     );
 }
+
+#[test]
+fn secrets_stay_out_of_the_link() {
+    let pool = StandIn::new("xe-secrets", "xe", XE, FIXTURE);
+    let secrets = "name-description ( RW): S3CRET\n other-config (MRW): key: S3CRET\n xenstore-data (MRW): key: S3CRET\n ";
+    for commands in [&script("xcp-ng.sh"), one_liner("xe host-list")] {
+        pool.check_secrets(
+            commands,
+            &[
+                ("name-label", secrets),
+                (
+                    "currently-attached",
+                    "device-config (MRO): password: S3CRET\n ",
+                ),
+            ],
+        );
+    }
+}
+
+#[test]
+fn the_product_version_selects_xenserver_9() {
+    let pool = StandIn::new("xe-version", "xe", XE, FIXTURE);
+    for (release, key) in [("8.4.0", "xenserver-8"), ("9.0.0", "xenserver-9")] {
+        let lines = format!(
+            "software-version (MRO): product_version: {release}; product_brand: XenServer\ncpu_info"
+        );
+        assert_eq!(
+            pool.plan(&script("xcp-ng.sh"), &[("cpu_info", &lines)])
+                .platform_key(),
+            key
+        );
+    }
+}

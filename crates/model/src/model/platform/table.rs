@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 mod common;
 mod hyperv;
 mod kvm;
+pub(super) mod versions;
 mod vsphere;
 mod xen;
 

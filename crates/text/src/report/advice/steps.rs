@@ -95,6 +95,13 @@ pub fn fix(fix: &Fix) -> String {
             ratio(limit)
         ),
         Fix::SetScheduler(mode) => scheduler(*mode),
+        Fix::RestrictToDisks(number) => format!(
+            "Restrict {} to the nodes that have the disks, with strict HA rules (headroom export restart-preferences).",
+            vms(*number as u64)
+        ),
+        Fix::LimitCpuByLoad(limit) => {
+            format!("Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load fits.")
+        }
         Fix::InstallPreferences(number) => format!(
             "Install restart preferences for {} (headroom export restart-preferences).",
             vms(*number as u64)

@@ -80,7 +80,7 @@ fn of_services(plan: &Plan) -> Option<String> {
 fn left_out(plan: &Plan) -> Option<String> {
     let cluster = check(plan).cluster;
     let has_data = cluster.is_some_and(|cluster| QuorumAndStorage::of(&cluster).data.is_some());
-    let names_hosts = |vm: &VmGroup| !vm.is_bound() && !vm.possible_owners.is_empty();
+    let names_hosts = |vm: &VmGroup| !vm.is_bound() && !vm.usable_hosts().is_empty();
     let by = PolicyInForce::of(plan).failure_unit.value;
     let all = [
         (

@@ -129,10 +129,7 @@ pub(super) const UNKNOWN: Platform = Platform {
     vm_overhead: Fact::read(OverheadFormula::None, NOT_KNOWN),
     least_free: Fact::read(Memory::ZERO, NOT_KNOWN),
     vcpus_per_core: none(),
-    vcpus_need_processors: Fact::unverified(
-        false,
-        "KVM and Xen start such a VM, but it runs slowly",
-    ),
+    vcpus_need_processors: Fact::unverified(false, "KVM starts such a VM, but it runs slowly"),
     anti_affinity_is_hard: Fact::unverified(true, NOT_KNOWN),
     quorum: Fact::unverified(QuorumRule::NotNeeded, NOT_KNOWN),
     uses_corosync: false,

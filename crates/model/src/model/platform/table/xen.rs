@@ -43,6 +43,10 @@ pub(super) const XEN: Platform = Platform {
         OverheadFormula::XapiHvm,
         "xen-api, ocaml/xapi-idl/memory/memory.ml (HVM guest)",
     ),
+    vcpus_need_processors: Fact::read(
+        true,
+        "xen-api, ocaml/xapi/xapi_vm_helpers.ml: HOST_NOT_ENOUGH_PCPUS",
+    ),
     anti_affinity_is_hard: Fact::read(
         false,
         "xen-api: anti-affinity groups are spread if possible",

@@ -1,0 +1,64 @@
+//! The measured CPU load in the CPU check, the headroom, the advice and the sizing.
+
+use headroom::model::CheckKind;
+use headroom::sizing::{HostModel, Request, size};
+use headroom::units::Megahertz;
+use headroom::{CheckState, Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
+use test_support::plain::answers;
+
+/// Three hosts of 60 GHz with 30 VMs.
+fn measured(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
+    let mut plan = Plan::empty("", PlatformId::HyperV2022);
+    plan.hosts.push(HostGroup {
+        count: 3,
+        ..HostGroup::new("h1", Memory::from_gib(512), 24)
+    });
+    plan.vms.push(VmGroup {
+        count: 30,
+        ..VmGroup::new("vm1", Memory::from_gib(4), vcpus)
+    });
+    plan.set_cpu_load(Megahertz::new(gigahertz * 1000), is_peak);
+    plan
+}
+
+fn state(plan: &Plan) -> CheckState {
+    answers(plan).summary().state(CheckKind::Cpu)
+}
+
+#[test]
+fn the_load_must_fit_after_the_failure() {
+    assert_eq!(state(&measured(120, 4, false)), CheckState::Pass);
+    let summary = answers(&measured(144, 4, false)).summary();
+    let check = summary.concerns().next().unwrap();
+    assert_eq!(check.state, CheckState::Unconfirmed);
+    assert!(check.finding.contains("120%") && check.detail.contains("snapshot"));
+}
+
+#[test]
+fn only_a_peak_confirms_a_high_ratio() {
+    assert_eq!(state(&measured(20, 16, false)), CheckState::Unconfirmed);
+    assert_eq!(state(&measured(20, 16, true)), CheckState::Pass);
+}
+
+#[test]
+fn new_vms_add_the_average_load() {
+    let mut plan = measured(90, 4, false);
+    assert_eq!(answers(&plan).restart_headroom(&plan).vms, 10);
+    plan.vms[0].count += 11;
+    assert_eq!(state(&plan), CheckState::Unconfirmed);
+}
+
+#[test]
+fn advice_and_sizing_provide_for_the_load() {
+    let plan = measured(144, 4, false);
+    let next = headroom::advice::next(&plan, Effort::QUICK).unwrap();
+    assert_eq!(next.actions[0].plan.host_count(), 4);
+    assert_eq!(state(&next.actions[0].plan), CheckState::Pass);
+    let mut request = Request::default();
+    request.hosts.push(HostModel {
+        memory: Memory::from_gib(1024),
+        cores: 16,
+    });
+    let sizing = size(&[plan], &request, Effort::QUICK).unwrap();
+    assert_eq!(sizing.options[0].design.as_ref().unwrap().hosts(), 5);
+}

@@ -1,0 +1,70 @@
+//! The versions that refine a [`PlatformId`], which cannot gain variants. A new version is one row.
+
+use super::{PlatformId, kvm, row, xen};
+use crate::model::platform::{Fact, Platform, sizes};
+
+pub(in crate::model::platform) struct Version {
+    pub key: &'static str,
+    /// The first release number that this row describes. Proxmox VE has that of pve-ha-manager.
+    pub first_release: &'static [u32],
+    pub facts: Platform,
+    /// Whether the HA manager counts guests outside HA, if that differs between versions.
+    pub counts_unmanaged_guests: Option<bool>,
+}
+
+const fn named(id: PlatformId, name: &'static str, facts: Platform) -> Platform {
+    Platform {
+        name,
+        ..row(id, facts)
+    }
+}
+
+const LIKE_XENSERVER_8: &str = "assumption: same as XenServer 8";
+
+const XENSERVER_9: Platform = Platform {
+    hosts_per_cluster: Fact::unverified(xen::XEN.hosts_per_cluster.value, LIKE_XENSERVER_8),
+    vms_per_host: Fact::unverified(xen::XEN.vms_per_host.value, LIKE_XENSERVER_8),
+    sizes: &sizes::Sizes {
+        vcpus_per_vm: Fact::unverified(sizes::XENSERVER_8.vcpus_per_vm.value, LIKE_XENSERVER_8),
+        memory_per_vm: Fact::unverified(sizes::XENSERVER_8.memory_per_vm.value, LIKE_XENSERVER_8),
+        ..sizes::XENSERVER_8
+    },
+    ..xen::XEN
+};
+
+/// The versions of each platform, oldest first.
+pub(in crate::model::platform) static VERSIONS: &[Version] = &[
+    Version {
+        key: "xenserver-9",
+        first_release: &[9],
+        facts: named(PlatformId::XenServer8, "XenServer 9", XENSERVER_9),
+        counts_unmanaged_guests: None,
+    },
+    Version {
+        key: "proxmox-ve-8",
+        first_release: &[4],
+        facts: named(PlatformId::Proxmox, "Proxmox VE 8", kvm::PROXMOX),
+        counts_unmanaged_guests: Some(false),
+    },
+    Version {
+        key: "proxmox-ve-9.0",
+        first_release: &[5],
+        facts: named(
+            PlatformId::Proxmox,
+            "Proxmox VE 9 (HA before 5.1.2)",
+            kvm::PROXMOX,
+        ),
+        counts_unmanaged_guests: Some(false),
+    },
+    // Source: pve-ha-manager, debian/changelog. Proxmox VE 9.1 got this release as an update.
+    Version {
+        key: "proxmox-ve-9.2",
+        first_release: &[5, 1, 2],
+        facts: named(
+            PlatformId::Proxmox,
+            "Proxmox VE 9 (HA 5.1.2 or later)",
+            kvm::PROXMOX,
+        ),
+        counts_unmanaged_guests: Some(true),
+    },
+];
