@@ -9,6 +9,7 @@ use headroom::validate::check;
 
 use crate::answer::{Answer, ERROR_STATUS, Output, Refusal};
 use crate::assess::clusters::{self, Found};
+use crate::overrides::Overrides;
 use crate::terminal::progress;
 use crate::{fleet, input};
 
@@ -31,12 +32,19 @@ pub struct Arguments {
     /// Show long tables in full, with sources and derivations
     #[arg(long)]
     details: bool,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// Assesses both inputs, and reports the differences.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let find =
-        |file: &PathBuf| clusters::find(std::slice::from_ref(file), arguments.cluster.as_deref());
+    let find = |file: &PathBuf| {
+        clusters::find(
+            std::slice::from_ref(file),
+            arguments.cluster.as_deref(),
+            &arguments.overrides,
+        )
+    };
     let mut page = Outline::new(arguments.details);
     let status = match (find(&arguments.before)?, find(&arguments.now)?) {
         (Found::One(before), Found::One(now)) => {

@@ -7,6 +7,7 @@ use headroom::settings::Effort;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages};
 use crate::assess::clusters;
+use crate::overrides::Overrides;
 use crate::terminal::progress;
 
 const AFTER_HELP: &str = "\
@@ -35,11 +36,17 @@ pub struct Arguments {
     /// The cluster to use, if the inventory has several
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// Writes the file.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened = clusters::one(&arguments.files, arguments.cluster.as_deref())?;
+    let opened = clusters::one(
+        &arguments.files,
+        arguments.cluster.as_deref(),
+        &arguments.overrides,
+    )?;
     let (plan, kind) = (&opened.plan, arguments.kind.as_str());
     progress::stage("Preparing the export");
     let file = exported(plan, kind, Effort::THOROUGH)

@@ -8,6 +8,7 @@ use headroom::report::fleet::{Fleet, FleetCluster};
 
 use crate::answer::{Answer, ERROR_STATUS, Output, Refusal, messages};
 use crate::assess::clusters::{self, Found};
+use crate::overrides::Overrides;
 use crate::several::{in_parallel, table};
 
 const AFTER_HELP: &str = "\
@@ -28,6 +29,8 @@ pub struct Arguments {
     /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// The values of `--format`.
@@ -40,8 +43,9 @@ enum Format {
 
 /// Lists the clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let found = clusters::find(&arguments.files, None)?;
-    let find = |file: &PathBuf| clusters::find(std::slice::from_ref(file), None);
+    let found = clusters::find(&arguments.files, None, &arguments.overrides)?;
+    let find =
+        |file: &PathBuf| clusters::find(std::slice::from_ref(file), None, &arguments.overrides);
     let before = arguments.before.as_ref().map(find).transpose()?;
     let messages = messages(match &found {
         Found::One(opened) => &opened.problems,

@@ -10,6 +10,7 @@ use headroom::report::migration::learned::learned;
 use crate::answer::{Answer, Message, Output, Refusal};
 use crate::assess::clusters::{self, Found};
 use crate::input;
+use crate::overrides::Overrides;
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -32,11 +33,18 @@ pub struct Arguments {
     /// Show long tables in full, with sources and derivations
     #[arg(long)]
     details: bool,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// Reads the logs, and calibrates the plan.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let Found::One(opened) = clusters::find(std::slice::from_ref(&arguments.plan), None)? else {
+    let Found::One(opened) = clusters::find(
+        std::slice::from_ref(&arguments.plan),
+        None,
+        &arguments.overrides,
+    )?
+    else {
         return Err(Message::error(
             "The inventory has several clusters. Save one with “headroom export plan --cluster NAME” first.",
         )

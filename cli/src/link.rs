@@ -7,6 +7,7 @@ use headroom::{Effort, Plan, Summary};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages};
 use crate::assess::clusters;
+use crate::overrides::Overrides;
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -32,11 +33,17 @@ pub struct Arguments {
     /// The address of the web app that opens the link
     #[arg(long, value_name = "ADDRESS", default_value = "")]
     page: String,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// Prints the link.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened = clusters::one(&arguments.files, arguments.cluster.as_deref())?;
+    let opened = clusters::one(
+        &arguments.files,
+        arguments.cluster.as_deref(),
+        &arguments.overrides,
+    )?;
     let mut messages = messages(&opened.problems);
     let plan = if arguments.short {
         let short = link::without_names(&opened.plan);

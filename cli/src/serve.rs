@@ -9,6 +9,7 @@ use headroom::format::link;
 
 use crate::answer::{Answer, Message, Output, Refusal};
 use crate::assess::clusters;
+use crate::overrides::Overrides;
 use crate::terminal;
 
 const AFTER_HELP: &str = "\
@@ -29,6 +30,8 @@ pub struct Arguments {
     /// The port to listen on; a free port is used if it is taken
     #[arg(long, default_value_t = 8080)]
     port: u16,
+    #[command(flatten)]
+    overrides: Overrides,
 }
 
 /// Serves the web app until the program is stopped.
@@ -36,7 +39,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let fragment = match arguments.files.as_slice() {
         [] => String::new(),
         files => {
-            let opened = clusters::one(files, arguments.cluster.as_deref())?;
+            let opened = clusters::one(files, arguments.cluster.as_deref(), &arguments.overrides)?;
             format!("#{}", link::encode(&opened.plan))
         }
     };

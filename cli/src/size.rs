@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use headroom::format::import::{Gathered, gather};
 use headroom::format::text::Outline;
-use headroom::format::{document, link, plans};
+use headroom::format::{code, document, link, plans};
 use headroom::report::sizing::{explanation, headline, table, title};
 use headroom::sizing::{HostModel, Request, Sizing, size_with_progress};
 use headroom::units::{Percent, parse_percent};
@@ -12,6 +12,7 @@ use headroom::{Effort, Opened, Plan, PlatformId};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Found};
+use crate::overrides::{Assignment, Overrides, SET_HELP, platform};
 use crate::terminal::progress;
 use crate::{input, quantity, save};
 
@@ -57,6 +58,8 @@ pub struct Arguments {
     /// Print a link for each cluster
     #[arg(long, conflicts_with = "json")]
     link: bool,
+    #[arg(long, value_name = "KEY=VALUE", value_parser = Assignment::parse, help = SET_HELP)]
+    set: Vec<Assignment>,
 }
 
 fn host(text: &str) -> Result<HostModel, String> {
@@ -67,10 +70,6 @@ fn host(text: &str) -> Result<HostModel, String> {
         memory: quantity::memory(memory)?,
         cores: quantity::count(cores)?,
     })
-}
-
-fn platform(key: &str) -> Result<PlatformId, String> {
-    document::platform(key).map_err(|problem| format!("{} {}", problem.cause, problem.action))
 }
 
 fn failures(text: &str) -> Result<u32, &'static str> {
@@ -98,7 +97,12 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     request.growth = arguments.growth.unwrap_or_default();
     request.years = arguments.years.unwrap_or_default();
     let (mut warnings, mut sources) = (Vec::new(), Vec::new());
-    for opened in open(arguments)? {
+    for mut opened in open(arguments)? {
+        if !arguments.platform.is_empty() {
+            opened
+                .problems
+                .retain(|problem| problem.code.0 != code::ASSUMED_PLATFORM);
+        }
         for message in messages(&opened.problems) {
             if !warnings.contains(&message) {
                 warnings.push(message);
@@ -129,16 +133,22 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 /// The selected clusters. Several plan files are opened one by one, and anything else as one inventory.
 fn open(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     let files = input::read(&arguments.files)?;
+    // Here, --platform names the new cluster's platform.
+    let overrides = Overrides {
+        platform: None,
+        set: arguments.set.clone(),
+    };
     if files.len() > 1 && arguments.cluster.is_empty() {
         let plans = files.iter().map(|file| match gather(vec![file.clone()]) {
             Ok(Gathered::Plan(opened)) => Some(*opened),
             _ => None,
         });
-        if let Some(plans) = plans.collect() {
+        if let Some(mut plans) = plans.collect::<Option<Vec<_>>>() {
+            overrides.apply(plans.iter_mut().collect())?;
             return Ok(plans);
         }
     }
-    match clusters::find_in(files, &arguments.cluster)? {
+    match clusters::find_in(files, &arguments.cluster, &overrides)? {
         Found::One(opened) => Ok(vec![*opened]),
         Found::Several(each) => {
             let clusters = each.clusters.into_iter().map(|one| {

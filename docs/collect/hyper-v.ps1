@@ -11,6 +11,7 @@
     $nodes = @(Get-ClusterNode)
     $reachable = @($nodes | Where-Object { "$($_.State)" -in 'Up', 'Paused' } | ForEach-Object { $_.Name })
     $quorum = Get-ClusterQuorum
+    $hasSwitches = Test-Cmdlet Get-VMSwitch
     $hasDevices = Test-Cmdlet Get-VMAssignableDevice
     $inventory = @{
         quorum = @{
@@ -24,8 +25,13 @@
         hosts = @(foreach ($vmHost in Get-VMHost -ComputerName $reachable) {
             $processors = @(Get-CimInstance Win32_Processor -ComputerName $vmHost.Name)
             $system = Get-CimInstance Win32_OperatingSystem -ComputerName $vmHost.Name
+            # Win32_Processor omits the load of the guests. A host without this counter has no measured load.
+            $counters = Get-CimInstance Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor `
+                -ComputerName $vmHost.Name -ErrorAction SilentlyContinue
             @{ name = $vmHost.Name; memory = $vmHost.MemoryCapacity; threads = $vmHost.LogicalProcessorCount
                 cores = [int] ($processors | Measure-Object NumberOfCores -Sum).Sum; mhz = $processors[0].MaxClockSpeed
+                networks = @(if ($hasSwitches) { Get-VMSwitch -ComputerName $vmHost.Name | ForEach-Object { $_.Name } })
+                cpuPercent = ($counters | Where-Object { $_.Name -eq '_Total' }).PercentTotalRunTime
                 freeKiB = $system.FreePhysicalMemory; system = $system.Caption }
         })
         vms = @(foreach ($vm in Get-VM -ComputerName $reachable) {
@@ -34,6 +40,7 @@
                 assigned = $vm.MemoryAssigned; demand = $vm.MemoryDemand; startup = $vm.MemoryStartup
                 minimum = $vm.MemoryMinimum; maximum = $vm.MemoryMaximum
                 paths = @($vm.ConfigurationLocation; $vm.HardDrives | ForEach-Object { $_.Path })
+                networks = @($vm.NetworkAdapters | ForEach-Object { $_.SwitchName })
                 images = @($vm.DvdDrives | ForEach-Object { $_.Path })
                 devices = @(if ($hasDevices) { Get-VMAssignableDevice -VM $vm }).Count }
         })
@@ -50,7 +57,7 @@
     if (Test-Cmdlet Get-Cluster) {
         $cluster = Get-Cluster
         $inventory.cluster = @{ s2d = $cluster.S2DEnabled; dynamicQuorum = $cluster.DynamicQuorum
-            enforcedAntiAffinity = $cluster.ClusterEnforcedAntiAffinity }
+            enforcedAntiAffinity = $cluster.ClusterEnforcedAntiAffinity; autoBalancer = $cluster.AutoBalancerMode }
     }
     if (Test-Cmdlet Get-ClusterAffinityRule) {
         $inventory.rules = @(foreach ($rule in Get-ClusterAffinityRule) {

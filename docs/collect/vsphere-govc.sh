@@ -21,12 +21,26 @@ $output"
 }
 
 # Usage: collect TYPE PROPERTY...
-# Prints properties of all objects of a type, without indentation.
+# Prints properties of all objects of a type, without indentation. Texts that planning does not need are emptied.
 collect() {
     type=$1
     shift
     json=$(govc collect -json -type "$type" / "$@") || return
-    printf '%s\n' "$json" | sed 's/^ *//'
+    printf '%s\n' "$json" | awk '{
+        sub(/^ */, "")
+        rest = $0
+        while (match(rest, /"[A-Za-z0-9_]+": *"([^"\\]|\\.)*"/)) {
+            pair = substr(rest, RSTART, RLENGTH)
+            split(pair, parts, "\"")
+            key = tolower(parts[2])
+            needed = key ~ /^(name|val|type|key|state|version|cpumodel|hostmonitoring|restartpriority|.*groupname|dependsonvmgroup)$/ ||
+                key == "value" && previous == "type" || tolower(parts[4]) ~ /^(true|false)$/
+            printf "%s%s", substr(rest, 1, RSTART - 1), (needed ? pair : "\"" parts[2] "\":\"\"")
+            rest = substr(rest, RSTART + RLENGTH)
+            previous = key
+        }
+        print rest
+    }'
 }
 
 # The JSON does not tell affinity from anti-affinity, so this prints each rule's name and type.
@@ -52,9 +66,10 @@ unset GOVC_HOST GOVC_VM GOVC_CLUSTER GOVC_DATACENTER
 section folders collect f name parent
 section datacenters collect d name parent
 section clusters collect c name parent configurationEx summary
-section hosts collect h name parent summary.hardware summary.config.product summary.currentEVCModeKey \
-    summary.maxEVCModeKey runtime.connectionState runtime.inMaintenanceMode runtime.powerState runtime.dasHostState
-section vms collect m name datastore summary.config.memorySizeMB summary.config.numCpu summary.config.template \
+section hosts collect h name parent network summary.hardware summary.config.product summary.currentEVCModeKey \
+    summary.maxEVCModeKey runtime.connectionState runtime.inMaintenanceMode runtime.powerState runtime.dasHostState \
+    summary.quickStats.overallCpuUsage
+section vms collect m name datastore network summary.config.memorySizeMB summary.config.numCpu summary.config.template \
     summary.config.memoryReservation summary.config.cpuReservation summary.config.ftInfo summary.storage \
     summary.quickStats.hostMemoryUsage runtime.host runtime.powerState runtime.dasVmProtection
 section datastores collect s summary.type host

@@ -21,7 +21,8 @@
                 haEnabled = $cluster.HAEnabled; hostMonitoring = $config.DasConfig.HostMonitoring
                 priority = "$($cluster.HARestartPriority)"; vsanEsa = $config.VsanConfigInfo.VsanEsaEnabled
                 effectiveMemoryMB = $cluster.ExtensionData.Summary.EffectiveMemory
-                options = @($config.DasConfig.Option | ForEach-Object { @{ key = $_.Key; value = "$($_.Value)" } })
+                options = @($config.DasConfig.Option | Where-Object { $_.Key -eq 'das.respectVmVmAntiAffinityRules' } |
+                    ForEach-Object { @{ key = $_.Key; value = "$($_.Value)" } })
                 rules = @(
                     foreach ($rule in $cluster | Get-DrsRule) {
                         @{ name = $rule.Name; enabled = $rule.Enabled; vms = @(Get-Key $cluster $rule.VMIds)
@@ -42,7 +43,8 @@
                 vCenter = Get-VCenter $vmHost; datacenter = $datacenter
                 state = "$($vmHost.ConnectionState)"; haState = $summary.Runtime.DasHostState.State
                 memory = [long] ($vmHost.MemoryTotalGB * 1GB); cores = $vmHost.NumCpu
-                threads = $summary.Hardware.NumCpuThreads; totalMhz = $vmHost.CpuTotalMhz
+                threads = $summary.Hardware.NumCpuThreads; totalMhz = $vmHost.CpuTotalMhz; usedMhz = $vmHost.CpuUsageMhz
+                networks = @($vmHost.ExtensionData.Network.Value)
                 processor = $vmHost.ProcessorType; maxEvc = $vmHost.MaxEVCMode; evc = $summary.CurrentEVCModeKey }
         })
         vms = @(foreach ($vm in Get-VM) {
@@ -55,7 +57,7 @@
                 cpuReservationMhz = $view.Summary.Config.CpuReservation
                 consumedMB = $view.Summary.QuickStats.HostMemoryUsage
                 disk = [long] ($vm.ProvisionedSpaceGB * 1GB); diskUsed = [long] ($vm.UsedSpaceGB * 1GB)
-                datastores = @(Get-Key $vm $vm.DatastoreIdList)
+                datastores = @(Get-Key $vm $vm.DatastoreIdList); networks = @($view.Network.Value)
                 fixedDevice = [bool] ($backings | Where-Object { $_.SystemId })
                 pooledDevice = [bool] ($backings | Where-Object { $_.AllowedDevice -or $_.Vgpu }) }
         })

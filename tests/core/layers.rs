@@ -47,6 +47,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "facts",
             "problems",
             "options",
+            "host_evidence",
             "inventory",
             "decode",
             "headers",
@@ -75,7 +76,7 @@ const KNOWN_UPWARD_USES: &str = include_str!("upward_uses.txt");
 
 /// The uses that close the existing cycles: the crate, the user and the used module. Do not add to
 /// this list.
-const KNOWN_CYCLES: [(&str, &str, &str); 8] = [
+const KNOWN_CYCLES: [(&str, &str, &str); 6] = [
     (
         "crates/model/src",
         "model::platform::details",
@@ -91,13 +92,7 @@ const KNOWN_CYCLES: [(&str, &str, &str); 8] = [
         "model::platform::sizes",
         "model::platform::table",
     ),
-    (
-        "crates/import/src",
-        "vendors::cloudstack",
-        "checks::storage_reach",
-    ),
     ("crates/import/src", "vendors::kubevirt", "cells::records"),
-    ("crates/import/src", "vendors::nutanix", "cells::records"),
     (
         "crates/import/src",
         "vendors::nutanix_collector",

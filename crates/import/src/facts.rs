@@ -8,6 +8,7 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use crate::clusters::cluster::ClusterName;
 use crate::model::{CheckKind, NoteResult, Plan};
+use headroom_document::code;
 
 /// What a row says about the cluster that it belongs to. The default is every cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,6 +32,18 @@ pub(crate) struct Issue {
     pub(crate) text: (&'static str, &'static str),
     pub(crate) action: &'static str,
 }
+
+/// A VM's disks are on the storage of one host. The value is the name of that storage.
+pub(crate) const LOCAL_DISKS: Issue = Issue {
+    code: code::LOCAL_STORAGE,
+    note: None,
+    text: (
+        "VM is on storage that only one host can reach, so it may be unable to restart elsewhere",
+        "VMs are on storage that only one host can reach, so they may be unable to restart \
+         elsewhere",
+    ),
+    action: "Enter the replica hosts of each VM, or mark it as bound to its host.",
+};
 
 /// An issue of one host or VM.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -26,6 +26,7 @@ mod clusters;
 mod decode;
 mod facts;
 mod headers;
+mod host_evidence;
 mod inventory;
 mod layout;
 mod options;
@@ -132,9 +133,8 @@ pub fn places_read(row: &Row<'_>) -> Option<Vec<usize>> {
     }
     let are_hosts = formats.iter().any(|format| format.rows == RowKind::Hosts);
     let mut places = header.places_where(|title| {
-        let is_beside =
-            layout::free_text::counts_vms(title) || layout::free_text::is_usage_column(title);
-        is_beside
+        cells::totals::is_total(title)
+            || cells::cpu_load::is_column(title)
             || headers::unread_columns::has(title)
             || headers::platform::names_one(title, are_hosts)
     });

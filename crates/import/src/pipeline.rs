@@ -43,7 +43,7 @@ const TRANSFORMS: &[Transform] = &[
     |it, input| it.handle_ranges(input.lists, input.options.expand_ranges),
     // Before duplicates, which are found by the name of their cluster.
     |it, _| it.call_clusters_by_name(),
-    |it, _| it.forget_repeated(),
+    |it, input| it.forget_repeated(input.lists),
     // Records that come from no table have no duplicates.
     |it, input| {
         if let Some((file, text)) = &input.sources.ganeti {
@@ -67,6 +67,7 @@ const TRANSFORMS: &[Transform] = &[
     |it, input| unread_columns::flag(it, input.tables, input.lists),
     |it, _| nutanix::record_controllers(it),
     |it, input| vendors::finish(it, input.lists),
+    |it, input| it.read_empty_ha_states(input.of(RowKind::Vms)),
     // No step above applies to collected clusters. They absorb the rows that describe them.
     |it, input| it.add_collected(&input.sources.collected, input.options),
     // Last, because every step above can name a cluster.
@@ -86,8 +87,7 @@ const CHECKS: &[Check] = &[
     |it, input, out| it.check_local_disks(input.tables, out),
     |it, input, out| it.check_zones(input.tables, out),
     |it, input, out| it.check_free_text(input.tables, input.sources, out),
-    |it, input, out| it.check_vm_counts(input.tables, out),
-    |it, input, out| it.check_memory_usage(input.tables, out),
+    |it, _, out| it.check_totals(out),
     |it, input, out| it.check_nodes_without_guests(input.tables, out),
     |it, _, out| it.check_stretched_clusters(out),
     |it, _, out| it.check_vms_without_cluster(out),

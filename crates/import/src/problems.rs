@@ -86,6 +86,13 @@ impl Problems {
         self.push_for(Origin::default(), problem, None);
     }
 
+    /// A problem of powered-off VMs, which affects the check only if the plan counts them.
+    pub(crate) fn push_about_stopped(&mut self, problem: Problem, check: CheckKind) {
+        let cause = problem.cause + " This concerns only powered-off VMs.";
+        let problem = Problem::warning(code::STOPPED_VMS, problem.place, cause, &problem.action);
+        self.push_for(Origin::default(), problem, Some((check, NoteResult::Read)));
+    }
+
     /// A problem of one cluster. `note` replaces the usual note for its code.
     pub(crate) fn push_for(
         &mut self,

@@ -1,5 +1,6 @@
 //! The last stage: builds a plan from the records and the import options.
 
+mod cpu_load;
 pub(crate) mod current_plan;
 pub(crate) mod each;
 pub(crate) mod grouping;
@@ -7,6 +8,7 @@ pub(crate) mod host_names;
 pub(crate) mod host_sizes;
 pub(crate) mod notes;
 pub(crate) mod plan;
+mod platform;
 pub(crate) mod processors;
 pub(crate) mod rules;
 pub(crate) mod selection;

@@ -3,9 +3,9 @@
 use crate::assemble::selection::Selection;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::facts::{Finding, Issue, Origin};
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan};
-use crate::problems::{Half, Problems};
+use crate::facts::{Finding, Origin};
+use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Power};
+use crate::problems::{Half, Problems, unconfirmed_check};
 use crate::report::listed;
 use headroom_document::code;
 
@@ -41,27 +41,35 @@ pub(crate) fn remove_outdated(plan: &mut Plan, replaced: &[Half]) {
         };
         // This import determines again whether the inventory is complete.
         let is_complete = *note == ImportNote::read(CheckKind::Inventory);
-        !(is_whole || is_complete || half.is_some_and(|half| replaced.contains(&half)))
+        note.is_platform_guess()
+            || !(is_whole || is_complete || half.is_some_and(|half| replaced.contains(&half)))
     });
 }
 
 /// Reports each issue of the selected hosts and VMs once, with their names.
 pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems) {
     let hosts = selection.hosts.iter();
-    let hosts = hosts.map(|(record, _)| (&record.host.name, &record.findings));
+    let hosts = hosts.map(|(record, _)| (&record.host.name, &record.findings, false));
     report(hosts, Half::Hosts, problems);
     let vms = selection.vms.iter();
-    let vms = vms.map(|(record, _)| (&record.vm.name, &record.findings));
+    let vms = vms.map(|(record, _)| {
+        (
+            &record.vm.name,
+            &record.findings,
+            record.vm.power == Power::Stopped,
+        )
+    });
     report(vms, Half::Vms, problems);
 }
 
+/// Each record has its name, its findings and whether it is powered off.
 fn report<'a>(
-    records: impl Iterator<Item = (&'a String, &'a Vec<Finding>)>,
+    records: impl Iterator<Item = (&'a String, &'a Vec<Finding>, bool)>,
     half: Half,
     problems: &mut Problems,
 ) {
-    let mut issues: Vec<(&Issue, Vec<String>)> = Vec::new();
-    for (name, findings) in records {
+    let mut issues: Vec<(_, Vec<String>)> = Vec::new();
+    for (name, findings, is_stopped) in records {
         for (index, finding) in findings.iter().enumerate() {
             let is_alike = |other: &&Finding| other.issue == finding.issue;
             if findings.iter().take(index).any(|other| is_alike(&other)) {
@@ -74,18 +82,27 @@ fn report<'a>(
                 [] => name,
                 values => format!("{name} ({})", listed(values)),
             };
-            match issues.iter_mut().find(|(one, _)| *one == finding.issue) {
+            let issue = finding.issue;
+            let check = issue
+                .note
+                .map(|note| note.0)
+                .or(unconfirmed_check(issue.code));
+            let key = (issue, check.filter(|_| is_stopped));
+            match issues.iter_mut().find(|(one, _)| *one == key) {
                 Some((_, subjects)) => subjects.push(subject),
-                None => issues.push((finding.issue, vec![subject])),
+                None => issues.push((key, vec![subject])),
             }
         }
     }
     let mark = problems.mark();
-    for (issue, subjects) in issues {
+    for ((issue, check_if_counted), subjects) in issues {
         let text = counted(subjects.len() as u64, issue.text.0, issue.text.1);
         let cause = format!("{text}: {}.", crate::report::first_few(&subjects));
         let problem = Problem::warning(issue.code, Place::Text, cause, issue.action);
-        problems.push_for(Origin::default(), problem, issue.note);
+        match check_if_counted {
+            Some(check) => problems.push_about_stopped(problem, check),
+            None => problems.push_for(Origin::default(), problem, issue.note),
+        }
     }
     problems.attribute_to_half(mark, half);
 }
@@ -127,8 +144,9 @@ fn without_repeats(notes: &[ImportNote]) -> Vec<ImportNote> {
             (other.check, other.result) == (note.check, note.result)
                 && label_of(other) == label_of(note)
         };
-        let is_contradicted = note.result == NoteResult::Read && notes.iter().any(is_worse);
-        let is_full = kept.iter().filter(is_alike).count() >= MAX_ALIKE;
+        let is_contradicted =
+            note.result == NoteResult::Read && note.code.is_none() && notes.iter().any(is_worse);
+        let is_full = kept.iter().filter(is_alike).count() >= MAX_ALIKE && note.text.is_some();
         if !(is_contradicted || is_full || kept.contains(note)) {
             kept.push(note.clone());
         }

@@ -307,6 +307,11 @@ impl<'a> Entry<'a> {
         cells.filter_map(move |(title, cell)| Some((title.strip_prefix(path)?, cell)))
     }
 
+    /// The cell at a position of the header.
+    pub(crate) fn cell(&self, place: usize) -> &'a str {
+        self.row.cell(place).trim()
+    }
+
     /// The first cell with something in it.
     pub(crate) fn first(&self) -> Option<&'a str> {
         self.row
@@ -465,7 +470,20 @@ impl<'a> Entry<'a> {
 
     /// The number in a cell, whatever its unit.
     pub(crate) fn decimal(&self, column: Column) -> Option<f64> {
-        let (cell, _) = self.cells(column).next()?;
+        self.decimal_in(self.text(column)?)
+    }
+
+    /// The whole number in a text, which may have thousands separators or an exponent.
+    pub(crate) fn whole_number_in(&self, cell: &str) -> Option<u32> {
+        values::count(cell).ok().or_else(|| {
+            self.decimal_in(cell)
+                .filter(|number| number.fract() == 0.0)
+                .map(|number| number as u32)
+        })
+    }
+
+    /// The number in a text, with the table's decimal separator.
+    pub(crate) fn decimal_in(&self, cell: &str) -> Option<f64> {
         let (text, _) = values::plain_number(cell, "", self.list.decimal, self.list.separator);
         units::read_decimal(&text).map(units::Decimal::to_f64)
     }

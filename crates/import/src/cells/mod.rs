@@ -1,6 +1,7 @@
 //! Stage 4: parses cell values and turns rows into host, VM and cluster records.
 
 pub(crate) mod amounts;
+pub(crate) mod cpu_load;
 pub(crate) mod ha;
 pub(crate) mod list;
 pub(crate) mod names;
@@ -11,4 +12,5 @@ pub(crate) mod state_codes;
 pub(crate) mod state_words;
 pub(crate) mod states;
 pub(crate) mod tables;
+pub(crate) mod totals;
 pub(crate) mod values;

@@ -1,12 +1,16 @@
 //! Reads each table by its format or its column titles, and turns its rows into records.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use crate::base::problem::{Code, Problem, Severity};
+use crate::cells::cpu_load;
 use crate::cells::list::{Entry, List};
 use crate::cells::records;
 use crate::cells::remarks;
+use crate::cells::state_codes;
 use crate::cells::states;
+use crate::cells::totals::TotalColumns;
 use crate::checks::row_states;
 use crate::clusters::files::clusters_of_files;
 use crate::decode::paging::has_entries;
@@ -15,11 +19,14 @@ use crate::headers::columns::Column;
 use crate::headers::guessed;
 use crate::headers::header::{Recognised, RowKind};
 use crate::headers::platform;
+use crate::headers::titles::Title;
+use crate::host_evidence::{CpuLoad, HostPlatform};
 use crate::inventory::{Asked, Inventory, TableRecord, VmRecord};
 use crate::layout::sections;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::split::{Table, rows_of};
 use crate::layout::totals;
+use crate::model::{CheckKind, Power};
 use crate::options::Options;
 use crate::problems::Half;
 use crate::progress::Steps;
@@ -146,6 +153,9 @@ impl Inventory {
         let (mut found, mut ignored) = guessed::columns(table, kind, choice);
         let names_platform = |title: &str| platform::is_named_below(table, title);
         ignored.retain(|title| !(table.is_read_elsewhere(title) || names_platform(title)));
+        if kind == Some(RowKind::Hosts) {
+            ignored.retain(|title| !cpu_load::is_column(&Title::new(title)));
+        }
         for (column, _) in found
             .iter_mut()
             .filter(|(column, _)| *column == Column::HostState)
@@ -260,6 +270,12 @@ impl Inventory {
         let mut cluster = String::new();
         let (first, mut absent) = (self.hosts.len(), Vec::new());
         let mut struck_out = Vec::new();
+        let loads = list.header.places_where(cpu_load::is_column);
+        let total_columns = LazyCell::new(|| TotalColumns::new(list));
+        let products = LazyCell::new(|| {
+            list.header
+                .places_where(|title| platform::names_one(title, true))
+        });
         for entry in list.entries() {
             if let Some(named) = totals.get(&entry.line()) {
                 cluster.clone_from(named);
@@ -269,6 +285,15 @@ impl Inventory {
             let taken = match rows {
                 RowKind::Hosts => records::host(&entry, &mut self.problems).map(|mut host| {
                     host.list = number;
+                    host.cpu_load = loads
+                        .iter()
+                        .find_map(|&place| CpuLoad::read(&entry, place, &host.host));
+                    host.totals = total_columns.read(&entry, host.host.memory);
+                    let of_format = format.and_then(|format| format.platform);
+                    host.platform = HostPlatform::new(
+                        of_format,
+                        products.iter().map(|&place| entry.cell(place)),
+                    );
                     if host.cluster.name.is_empty() {
                         host.cluster.name.clone_from(&cluster);
                     }
@@ -306,7 +331,14 @@ impl Inventory {
                         .extend(named_hosts::unread(&entry, &cluster));
                 }
                 unread.get_or_insert_with(|| problem.clone());
-                self.problems.push(left_out(problem));
+                if rows == RowKind::Vms
+                    && matches!(state_codes::power(&entry), Ok((Power::Stopped, _)))
+                {
+                    self.problems
+                        .push_about_stopped(left_out(problem), CheckKind::Inventory);
+                } else {
+                    self.problems.push(left_out(problem));
+                }
             }
             self.problems.attribute_to_row(mark, || {
                 let mut origin = entry.origin();
@@ -341,7 +373,19 @@ impl Inventory {
         if let Some(is_enabled) =
             entry.optional(Column::HaEnabled, states::truth, &mut self.problems)
         {
-            self.set_ha(entry.origin(), is_enabled);
+            // Without host monitoring, vSphere HA does not react to a host failure.
+            let is_unmonitored = entry
+                .field("hostmonitoring")
+                .is_some_and(|cell| cell.eq_ignore_ascii_case("disabled"));
+            self.set_ha(entry.origin(), is_enabled && !is_unmonitored);
+            if is_enabled && is_unmonitored {
+                self.problems.warn_input(
+                    code::HA_IS_OFF,
+                    "Host monitoring is disabled, so no VM restarts after a host failure."
+                        .to_owned(),
+                    "Enable host monitoring. Capacity is calculated as if it were on.",
+                );
+            }
         }
     }
 

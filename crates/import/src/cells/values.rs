@@ -395,6 +395,12 @@ pub(crate) fn is_container(cell: &str) -> bool {
     is_one_of(&kind, "ct lxd") || parts.any(|part| kind.contains(part))
 }
 
+/// The datastore of a path: `[datastore1] web/web.vmx`.
+pub(crate) fn datastore(path: &str) -> Option<String> {
+    let (name, _) = path.trim().strip_prefix('[')?.split_once(']')?;
+    Some(name.to_owned())
+}
+
 #[cfg(test)]
 mod tests {
     use super::{count, is_model, plain_amount};

@@ -3,5 +3,6 @@
 pub(crate) mod missing;
 pub(crate) mod row_states;
 pub(crate) mod storage_reach;
+mod totals;
 pub(crate) mod unread_rules;
 pub(crate) mod zones;

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cells::list::{Entry, List};
 use crate::cells::states;
 use crate::cells::values;
-use crate::facts::Issue;
+use crate::facts::LOCAL_DISKS;
 use crate::headers::columns::Column;
 use crate::headers::header::Recognised;
 use crate::headers::titles::folded;
@@ -117,7 +117,7 @@ impl Inventory {
                      on another host, but are counted as if they could.",
                     listed(&found)
                 ),
-                REMEDY,
+                LOCAL_DISKS.action,
             );
         }
     }
@@ -134,7 +134,7 @@ impl Inventory {
         let mut any_is_bound = false;
         for record in self.vms.iter_mut().filter(|record| reach.binds(record)) {
             any_is_bound = true;
-            record.flag(&LOCAL, &record.datastore.clone());
+            record.flag(&LOCAL_DISKS, &record.datastore.clone());
         }
         let all_are_local = reach.are_local() && !self.vms.is_empty() && self.hosts.len() > 1;
         if !any_is_bound && all_are_local {
@@ -143,28 +143,8 @@ impl Inventory {
                 "All VM storage is local, so a VM can restart only on a host with a replica of \
                  its disks. Capacity is calculated as if VMs could restart on any host."
                     .to_owned(),
-                REMEDY,
+                LOCAL_DISKS.action,
             );
         }
     }
-}
-
-/// A VM's disks are on the storage of one host. The value is the name of that storage.
-pub(crate) const LOCAL: Issue = Issue {
-    code: code::LOCAL_STORAGE,
-    note: None,
-    text: (
-        "VM is on storage that only one host can reach, so it may be unable to restart elsewhere",
-        "VMs are on storage that only one host can reach, so they may be unable to restart \
-         elsewhere",
-    ),
-    action: REMEDY,
-};
-
-const REMEDY: &str = "Enter the replica hosts of each VM, or mark it as bound to its host.";
-
-/// The datastore of a path: `[datastore1] web/web.vmx`.
-pub(crate) fn datastore(path: &str) -> Option<String> {
-    let (name, _) = path.trim().strip_prefix('[')?.split_once(']')?;
-    Some(name.to_owned())
 }

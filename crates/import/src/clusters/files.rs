@@ -19,8 +19,10 @@ use headroom_document::code;
 
 /// Names of clusters that follow from the files in which they are listed.
 pub(crate) struct ClustersOfFiles {
-    /// Tables that list a whole cluster.
-    tables: BTreeSet<String>,
+    /// Tables that list a whole cluster, each with the first table that has the same rows.
+    tables: BTreeMap<String, String>,
+    /// The number of different ones.
+    distinct: usize,
     /// Files in which a table lists the nodes of the cluster that the others are about.
     files: BTreeSet<String>,
 }
@@ -34,26 +36,48 @@ pub(crate) fn clusters_of_files(tables: &[Table<'_>]) -> ClustersOfFiles {
             whole.any(|format| format.rows == rows && !rows_of(table, format).is_empty())
         })
     };
+    let mut originals: Vec<&Table<'_>> = Vec::new();
+    let mut names = BTreeMap::new();
+    for table in lists_nodes(RowKind::Hosts) {
+        let original = originals
+            .iter()
+            .copied()
+            .find(|known| is_copy(known, table));
+        names.insert(
+            table.source.place(),
+            original.unwrap_or(table).source.place(),
+        );
+        originals.extend(original.is_none().then_some(table));
+    }
     ClustersOfFiles {
-        tables: lists_nodes(RowKind::Hosts)
-            .map(|table| table.source.place())
-            .collect(),
+        distinct: names.values().collect::<BTreeSet<_>>().len(),
+        tables: names,
         files: lists_nodes(RowKind::HostFacts)
             .map(|table| table.source.file.clone())
             .collect(),
     }
 }
 
+/// Whether the sheets of two tables have the same cells.
+fn is_copy(one: &Table<'_>, other: &Table<'_>) -> bool {
+    let (one, other) = (&one.source.sheet, &other.source.sheet);
+    one.row_count() == other.row_count()
+        && one
+            .rows()
+            .zip(other.rows())
+            .all(|(one, other)| one.cells().eq(other.cells()))
+}
+
 impl ClustersOfFiles {
     /// The cluster that the rows of a table are in; `None`: there is no more than one, or the
     /// table does not belong to any.
     pub(crate) fn name_of(&self, table: &Table<'_>) -> Option<String> {
-        if self.tables.len() + self.files.len() < 2 {
+        if self.distinct + self.files.len() < 2 {
             return None;
         }
         let (place, file) = (table.source.place(), &table.source.file);
-        if self.tables.contains(&place) {
-            Some(place)
+        if let Some(original) = self.tables.get(&place) {
+            Some(original.clone())
         } else {
             self.files.contains(file).then(|| file.clone())
         }

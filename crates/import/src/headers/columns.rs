@@ -326,7 +326,7 @@ pub(crate) const VM_COLUMNS: Columns = &[
     (Affinity, "together"),
     (
         Power,
-        "power state, power, state, state vm, running, power state vm",
+        "power state, power, state, state vm, running, power state vm, power vm",
     ),
     (MemoryReservation, "memory reserved"),
     (CpuReservation, "cpu reserved"),

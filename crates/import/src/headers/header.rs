@@ -25,6 +25,8 @@ pub(crate) enum RowKind {
     Sizes,
     /// Storage that holds the disks of VMs.
     Storage,
+    /// Disks, adapters, networks and load of hosts and VMs, which only vendor code reads.
+    Devices,
 }
 
 /// What a header says about its list.
@@ -297,15 +299,28 @@ impl Header {
         let only_hosts = self.has(ONLY_HOSTS);
         match () {
             // A list of VMs whose names were taken out.
-            () if names_hosts && !only_hosts && self.has("template, id vm") => {
+            () if names_hosts
+                && !only_hosts
+                && (self.has("template, id vm") || self.lists_unnamed_vms()) =>
+            {
                 Recognised::As(RowKind::Vms)
             }
             () if names_hosts => Recognised::As(RowKind::Hosts),
             () if only_vms && !only_hosts => Recognised::As(RowKind::Vms),
             () if is_named && only_hosts && !only_vms => Recognised::As(RowKind::Hosts),
             () if is_named && self.has_memory() => Recognised::Ambiguous,
+            () if self.lists_unnamed_vms() => Recognised::As(RowKind::Vms),
             () => Recognised::No,
         }
+    }
+
+    /// Whether the size columns are those of single VMs, and no column can be their name.
+    pub(crate) fn lists_unnamed_vms(&self) -> bool {
+        self.has("vm memory")
+            && self.has("cpu vm, vcpu vm, vcpu")
+            && !self.has("vm count, count")
+            && !self.has(VM_NAMES)
+            && !self.has(ONLY_HOSTS)
     }
 
     /// Whether the rows have vCPUs, and do not say how many VMs each stands for.

@@ -1,15 +1,16 @@
 //! Detects the hypervisor and its version in an inventory.
 //!
-//! The source is a host column, a line above a table, or a header such as “ESXi host”. If the hosts
-//! disagree, no platform is detected.
+//! The source is a host column, a line above a table, or a header such as “ESXi host”. A cluster's
+//! own hosts take precedence over the rest of the inventory.
 
 use std::collections::BTreeSet;
 
 use crate::headers::header::{Recognised, RowKind};
 use crate::headers::titles::{Title, compact, folded};
 use crate::headers::vocabulary::is_one_of;
+use crate::host_evidence::HostPlatform;
 use crate::layout::split::Table;
-use crate::model::PlatformId;
+use crate::model::{PlatformId, PlatformVersion};
 
 /// Titles of columns that name what runs on a host, or its version alone.
 const TITLES: &str =
@@ -21,6 +22,54 @@ pub(crate) const HYPERVISOR: &str = "hypervis ipervis";
 /// Whether a column names what runs on hosts.
 pub(crate) fn names_one(title: &Title, are_hosts: bool) -> bool {
     title.has_part(HYPERVISOR) || are_hosts && title.has_part(TITLES)
+}
+
+impl HostPlatform {
+    pub(crate) fn new<'a>(
+        of_format: Option<PlatformId>,
+        cells: impl Iterator<Item = &'a str> + Clone,
+    ) -> HostPlatform {
+        let likely = cells
+            .clone()
+            .filter(|cell| is_product(cell))
+            .find_map(of_maker);
+        let is_vsphere = of_format == Some(PlatformId::Vsphere8);
+        let bare_version = || {
+            cells
+                .clone()
+                .filter(|_| is_vsphere)
+                .find_map(|cell| in_text(&format!("esxi {cell}")))
+        };
+        let named = cells.clone().find_map(in_text).or_else(bare_version);
+        // Tools for other platforms imitate the layout of RVTools.
+        let is_imitation = is_vsphere
+            && named
+                .or(likely)
+                .is_some_and(|id| !id.facts().key.starts_with("vsphere"));
+        HostPlatform {
+            of_format: if is_imitation {
+                named.or(likely)
+            } else {
+                of_format
+            },
+            named,
+            version: cells.clone().find_map(|cell| {
+                PlatformVersion::from_release(
+                    named?,
+                    folded(cell).split_once("xenserver")?.1.trim(),
+                )
+            }),
+            likely,
+        }
+    }
+
+    /// Fills in what another row of the same host shows.
+    pub(crate) fn merge(&mut self, other: HostPlatform) {
+        self.of_format = self.of_format.or(other.of_format);
+        self.named = self.named.or(other.named);
+        self.version = self.version.or(other.version);
+        self.likely = self.likely.or(other.likely);
+    }
 }
 
 /// The platform that the lists name; and if they name none with its version, that whose usual version is likely.
@@ -141,7 +190,8 @@ pub(crate) fn is_named_below(table: &Table<'_>, title: &str) -> bool {
 
 /// The platform that a text names with its version, where it has several.
 fn in_text(text: &str) -> Option<PlatformId> {
-    const PRODUCTS: [(&str, &str); 17] = [
+    const PRODUCTS: [(&str, &str); 18] = [
+        ("pve-manager", "proxmox-ve"),
         ("proxmox", "proxmox-ve"),
         ("xcp-ng", "xcp-ng"),
         ("xenserver", "xenserver-8"),

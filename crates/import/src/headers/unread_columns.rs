@@ -240,8 +240,14 @@ pub(crate) fn flag(inventory: &mut Inventory, tables: &[Table<'_>], lists: &[Lis
     let described = rule_lists.flat_map(List::entries);
     let described: BTreeSet<String> = described.map(|rule| rule.owned(Column::Name)).collect();
     let mut vms = None;
+    let lists_devices = |table: &Table<'_>| {
+        lists
+            .iter()
+            .any(|list| list.kind == RowKind::Devices && std::ptr::eq(list.header, &table.header))
+    };
     for (table, meaning) in tables
         .iter()
+        .filter(|table| !lists_devices(table))
         .flat_map(|table| MEANINGS.iter().map(move |one| (table, one)))
     {
         let is_drs = meaning.titles == DRS_RULES;
@@ -282,7 +288,11 @@ pub(crate) fn flag(inventory: &mut Inventory, tables: &[Table<'_>], lists: &[Lis
             let Some(values) = found.remove(&entry.line()) else {
                 continue;
             };
-            if !flag_row(inventory, &mut vms, &entry, &meaning.issue, &values) {
+            // A stopped VM whose row was left out has been reported already.
+            let is_off = entry
+                .text(Column::Power)
+                .is_some_and(|cell| is_one(cell, "poweredoff off stopped"));
+            if !flag_row(inventory, &mut vms, &entry, &meaning.issue, &values) && !is_off {
                 let cause = format!("{}: 1 {}.", entry.place(), meaning.issue.text.0);
                 let problems = &mut inventory.problems;
                 let mark = problems.mark();

@@ -66,7 +66,7 @@ pub(crate) const WORDS: &str = "
     per: / per pro je par por;
     clock: clock clockspeed speed frequency frequenz takt taktfrequenz frequence frecuencia
         frequenza частота 频率;
-    host: hyperviseur hipervisor hipervisore ipervisore hypervhost proxmoxhost proxmoxnode pvehost pvenode ahvhost virtualhost pnode primarynode kvmhost xenhost virtualisierungshost hypervisorhost host node hypervisor esx esxi
+    host: hyperviseur hipervisor hipervisore ipervisore hvhost hvnode hypervhost proxmoxhost proxmoxnode pvehost pvenode ahvhost virtualhost pnode primarynode kvmhost xenhost virtualisierungshost hypervisorhost host node hypervisor esx esxi
         esxhost esxihost vmhost hostsystem computenode physicalhost physicalserver
         physischerserver serveurphysique servidorfisico serverfisico parenthost fysiekeserver
         serwerfizyczny hosta vard hostitel hospedeiro blade virtualizationhost knoten wirt hote

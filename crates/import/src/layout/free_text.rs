@@ -5,16 +5,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::cells::amounts::read_memory;
-use crate::cells::values;
 use crate::decode::source::{Source, Sources};
 use crate::headers::header::RowKind;
-use crate::headers::titles::{Title, folded};
+use crate::headers::titles::folded;
 use crate::inventory::{Inventory, short_name};
 use crate::layout::captions;
 use crate::layout::split::Table;
 use crate::problems::Problems;
-use crate::units::{Memory, shown};
+use crate::units::shown;
 use crate::vendors;
 use headroom_document::code;
 
@@ -63,107 +61,6 @@ impl Inventory {
             }
         }
     }
-
-    /// Hosts may say how many VMs they run: more than any list has are missing.
-    pub(crate) fn check_vm_counts(&self, tables: &[Table<'_>], problems: &mut Problems) {
-        let said = tables
-            .iter()
-            .filter(|table| table.certainly_lists_hosts())
-            .map(|table| {
-                let places = table.header.places_where(counts_vms);
-                let cells = table
-                    .rows
-                    .iter()
-                    .filter_map(|row| row.cell(*places.first()?).trim().parse::<u32>().ok());
-                cells.map(u64::from).sum::<u64>()
-            });
-        let (said, listed) = (said.max().unwrap_or(0), self.vms.len() as u64);
-        // Agents and templates are in one list and not in the other.
-        if listed > 0 && said > 3 * listed + 5 {
-            problems.warn_input(
-                code::INCOMPLETE,
-                format!("The host table reports {said} VMs, but only {listed} are listed."),
-                "Import the complete VM table.",
-            );
-        }
-    }
-}
-
-impl Inventory {
-    /// Hosts may say how much of their memory is in use: far more than the listed VMs have is that of others.
-    pub(crate) fn check_memory_usage(&self, tables: &[Table<'_>], problems: &mut Problems) {
-        let lists = tables.iter().filter(|table| table.certainly_lists_hosts());
-        let installed: u64 = self.hosts.iter().map(|host| host.host.memory.kib()).sum();
-        let used = lists.filter_map(|table| in_use(table, installed)).max();
-        let vms = self.vms.iter().map(|vm| {
-            let each = vm.vm.memory.assigned().kib();
-            each.saturating_mul(vm.vm.count.into())
-        });
-        let listed = vms.fold(0, u64::saturating_add);
-        // Hypervisors use some memory, and keep more for their storage.
-        let is_explained =
-            |used: u64| used <= listed.saturating_mul(2).saturating_add(installed / 4);
-        if let Some(used) = used.filter(|used| listed > 0 && !is_explained(*used)) {
-            problems.warn_input(
-                code::INCOMPLETE,
-                format!(
-                    "The host table reports {} of memory in use, but the listed VMs have only {}.",
-                    Memory::from_kib(used),
-                    Memory::from_kib(listed)
-                ),
-                "Import the complete VM table.",
-            );
-        }
-    }
-}
-
-/// Whether a column of hosts says how much of their memory is in use.
-pub(crate) fn is_usage_column(title: &Title) -> bool {
-    const USED: &str = "usage used inuse belegt consum utili occup";
-    const OF_MEMORY: &str = "memory ram speicher mem";
-    title.has_part(USED) && title.has_part(OF_MEMORY)
-}
-
-/// KiB that hosts use, by amounts or by shares of what is installed; `None`: no column says it.
-fn in_use(table: &Table<'_>, installed: u64) -> Option<u64> {
-    let place = table
-        .header
-        .places_where(is_usage_column)
-        .into_iter()
-        .next()?;
-    let title = table.header.titles().nth(place)?;
-    let cells = table
-        .rows
-        .iter()
-        .map(|row| row.cell(place).trim().replace(',', "."));
-    let cells: Vec<String> = cells.filter(|cell| !cell.is_empty()).collect();
-    let is_share = title.raw.contains('%') || cells.iter().any(|cell| cell.ends_with('%'));
-    if is_share {
-        let shares = cells
-            .iter()
-            .map(|cell| cell.trim_end_matches(['%', ' ']).parse::<f64>().ok());
-        let shares: Vec<f64> = shares.collect::<Option<_>>()?;
-        let mean = shares.iter().sum::<f64>() / shares.len().max(1) as f64;
-        return (mean > 1.0 && mean <= 100.0).then(|| (installed as f64 * mean / 100.0) as u64);
-    }
-    let amount = |cell: &String| {
-        if values::has_unit(cell) {
-            read_memory(cell).ok()
-        } else {
-            // Without a unit it may be anything.
-            read_memory(&format!("{cell} {}", title.unit))
-                .ok()
-                .filter(|_| !title.unit.is_empty())
-        }
-    };
-    let amounts: Vec<Memory> = cells.iter().map(amount).collect::<Option<_>>()?;
-    Some(amounts.iter().map(|amount| amount.kib()).sum())
-}
-
-/// Whether a column of hosts says how many VMs each runs.
-pub(crate) fn counts_vms(title: &Title) -> bool {
-    title
-        .is_one_of("vms vmcount numvms numberofvms vmstotal anzahlvms vmsonhost nbvms guestvmcount")
 }
 
 /// Whether a line is a caption such as “VMs on hv1”, which is read with its table.

@@ -163,8 +163,15 @@ impl Role {
         if above.source.layout == Layout::Records || !has_no_amount(row) {
             return Role::Entry;
         }
-        let header = Header::new(row);
         let may_begin = is_apart || above.is_caption();
+        // Rows about devices have no numbers, and parsing each as a header is slow.
+        let is_value = |cell: &str| {
+            matches!(cell, "True" | "False" | "true" | "false") || cell.ends_with(".vmdk")
+        };
+        if !may_begin && row.cells().any(is_value) {
+            return Role::Entry;
+        }
+        let header = Header::new(row);
         match () {
             () if header.fingerprint() == above.header.fingerprint() => Role::TitlesAgain,
             () if is_unmistakable(&header) => Role::Titles(header),

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use crate::base::words::counted;
+use crate::cells::list::List;
 use crate::cells::states::worse;
 use crate::clusters::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::model::{HostGroup, Power, VmGroup};
+use crate::model::{HostGroup, VmGroup};
 use crate::report::first_few;
 use crate::units::{DiskSpace, Memory, shown};
 use headroom_document::code;
@@ -16,6 +17,18 @@ fn place_of(cluster: &ClusterName) -> String {
         "{}\0{}\0{}",
         cluster.source, cluster.datacenter, cluster.name
     )
+}
+
+/// Whether everything that one name specifies is also in the other.
+pub(super) fn is_part_of(part: &ClusterName, full: &ClusterName) -> bool {
+    let pairs = [
+        (&part.name, &full.name),
+        (&part.datacenter, &full.datacenter),
+        (&part.source, &full.source),
+    ];
+    pairs
+        .iter()
+        .all(|(part, full)| part.is_empty() || part.eq_ignore_ascii_case(full))
 }
 
 /// Whether two rows of one place are about one host: its name may be written in capitals, and with its
@@ -47,6 +60,14 @@ fn agree(known: &mut HostGroup, host: &HostGroup) -> bool {
         (known.cores, known.threads) = (host.cores, host.threads);
     }
     known.state = worse(known.state, host.state);
+    known.reserve = known.reserve.max(host.reserve);
+    known.threads = known.threads.into_iter().chain(host.threads).min();
+    known.processor = known.processor.take().or_else(|| host.processor.clone());
+    let unspecified = HostGroup::new("", Memory::ZERO, 0).clock;
+    let clocks = [known.clock, host.clock]
+        .into_iter()
+        .filter(|&clock| clock != unspecified);
+    known.clock = clocks.min().unwrap_or(unspecified);
     if known.fault_domain.is_none() {
         known.fault_domain.clone_from(&host.fault_domain);
     }
@@ -62,29 +83,9 @@ fn is_same_vm(known: &VmRecord, vm: &VmRecord) -> bool {
         ..vm.vm.clone()
     };
     // In a generic table, identical rows are separate VMs with the same name.
-    let has_row_for_each = vm.is_of_tool || vm.list != known.list || vm.vm.disk.is_some();
+    let has_row_for_each = vm.is_of_tool || vm.vm.disk.is_some();
     let is_specified = !vm.id.is_empty() || !vm.vm.current_hosts.is_empty() && has_row_for_each;
     is_specified && without_disks(known) == without_disks(vm)
-}
-
-/// Takes over what a later list says of a VM: where it runs, and what is more. True: they say different
-/// things.
-fn take_newer(known: &mut VmGroup, vm: VmGroup) -> bool {
-    let is_moved = !known.current_hosts.is_empty()
-        && !vm.current_hosts.is_empty()
-        && known.current_hosts != vm.current_hosts;
-    let is_unlike = is_moved || known.memory != vm.memory || known.power != vm.power;
-    if !vm.current_hosts.is_empty() {
-        known.current_hosts = vm.current_hosts;
-    }
-    if vm.memory.assigned() > known.memory.assigned() {
-        known.memory = vm.memory;
-    }
-    known.vcpus = known.vcpus.max(vm.vcpus);
-    if vm.power == Power::Running {
-        known.power = Power::Running;
-    }
-    is_unlike
 }
 
 /// The disks of a VM that has a row for each.
@@ -103,15 +104,12 @@ impl Inventory {
     /// An export that is opened twice, or two that overlap, list the same things twice: rows about the
     /// same VM with the same figures, or about a host of one name in the same cluster, or in none that
     /// is named.
-    pub(crate) fn forget_repeated(&mut self) {
+    pub(crate) fn forget_repeated(&mut self, lists: &[List<'_>]) {
         let before = self.hosts.len() + self.vms.len();
-        let unlike = self.forget_repeated_vms();
-        self.warn_about_conflicts(
-            &unlike,
-            "The larger values and the host in the last table are used",
-        );
+        self.forget_repeated_vms();
+        self.merge_vm_tables(lists);
         let unlike = self.forget_repeated_hosts();
-        self.warn_about_conflicts(&unlike, "The smaller values are used");
+        self.warn_about_conflicts(&unlike);
         let repeated = before - self.hosts.len() - self.vms.len();
         if repeated > 0 {
             self.problems.warn_input(
@@ -129,18 +127,18 @@ impl Inventory {
         }
     }
 
-    /// A host or VM with the two tables that disagree about it.
+    /// A host with the two tables that disagree about it.
     fn conflict(&self, name: &str, lists: [usize; 2]) -> String {
         let [one, other] = lists.map(|list| self.source_of(list));
         format!("{} ({one} and {other})", shown(name))
     }
 
-    fn warn_about_conflicts(&mut self, names: &[String], what_counts: &str) {
+    fn warn_about_conflicts(&mut self, names: &[String]) {
         if !names.is_empty() {
             self.problems.warn_input(
                 code::DUPLICATE_NAME,
                 format!(
-                    "The tables have conflicting values for {}. {what_counts}.",
+                    "The tables have conflicting values for {}. The smaller values are used.",
                     first_few(names)
                 ),
                 "Import only the newest table.",
@@ -148,28 +146,17 @@ impl Inventory {
         }
     }
 
-    /// The names of those about which lists do not agree.
-    fn forget_repeated_vms(&mut self) -> Vec<String> {
-        let mut unlike = Vec::new();
-        let mut first: BTreeMap<String, usize> = BTreeMap::new();
+    /// Merges the rows that one table has for the same VM.
+    fn forget_repeated_vms(&mut self) {
+        let mut first: BTreeMap<(usize, String), usize> = BTreeMap::new();
         let mut vms: Vec<VmRecord> = Vec::with_capacity(self.vms.len());
         for vm in std::mem::take(&mut self.vms) {
-            let key = format!("{}\0{}\0{}", vm.id, vm.vm.name, place_of(&vm.cluster));
+            let key = (
+                vm.list,
+                format!("{}\0{}\0{}", vm.id, vm.vm.name, place_of(&vm.cluster)),
+            );
             match first.get(&key).and_then(|&known| vms.get_mut(known)) {
-                Some(known) if is_same_vm(known, &vm) => {
-                    if known.list == vm.list {
-                        add_disks(&mut known.vm, &vm.vm);
-                    }
-                }
-                // Another list has the VM with this reference already, in whatever state.
-                Some(known) if !vm.id.is_empty() && known.list != vm.list => {
-                    // A list that does not say whether HA looks after a VM takes nothing back.
-                    known.ha_state = known.ha_state.or(vm.ha_state);
-                    known.is_protected = known.is_protected.or(vm.is_protected);
-                    if take_newer(&mut known.vm, vm.vm) {
-                        unlike.push(self.conflict(&known.vm.name, [known.list, vm.list]));
-                    }
-                }
+                Some(known) if is_same_vm(known, &vm) => add_disks(&mut known.vm, &vm.vm),
                 _ => {
                     first.entry(key).or_insert(vms.len());
                     vms.push(vm);
@@ -177,10 +164,9 @@ impl Inventory {
             }
         }
         self.vms = vms;
-        unlike
     }
 
-    /// A list that says nothing of clusters is about the hosts of another one that does.
+    /// Completes the cluster of a host from another table that names it more fully.
     fn take_clusters_from_other_lists(&mut self) {
         let mut clusters: BTreeMap<String, Vec<ClusterName>> = BTreeMap::new();
         for host in self
@@ -189,17 +175,22 @@ impl Inventory {
             .filter(|host| !host.cluster.name.is_empty())
         {
             let known = clusters.entry(short_name(&host.host.name)).or_default();
-            if !known.contains(&host.cluster) {
+            if !known.iter().any(|full| is_part_of(&host.cluster, full)) {
+                known.retain(|part| !is_part_of(part, &host.cluster));
                 known.push(host.cluster.clone());
             }
         }
-        let is_silent =
-            |host: &&mut HostRecord| host.cluster.name.is_empty() && !host.has_cluster_column;
-        for host in self.hosts.iter_mut().filter(is_silent) {
-            if let Some([only]) = clusters
+        for host in &mut self.hosts {
+            if host.cluster.name.is_empty() && host.has_cluster_column {
+                continue;
+            }
+            let named = clusters
                 .get(&short_name(&host.host.name))
-                .map(Vec::as_slice)
-            {
+                .into_iter()
+                .flatten();
+            let mut fuller = named
+                .filter(|full| !is_part_of(full, &host.cluster) && is_part_of(&host.cluster, full));
+            if let (Some(only), None) = (fuller.next(), fuller.next()) {
                 host.cluster.clone_from(only);
             }
         }
@@ -211,7 +202,7 @@ impl Inventory {
         let mut hosts: Vec<HostRecord> = Vec::with_capacity(self.hosts.len());
         let mut unlike = Vec::new();
         self.take_clusters_from_other_lists();
-        for host in std::mem::take(&mut self.hosts) {
+        for mut host in std::mem::take(&mut self.hosts) {
             let place = place_of(&host.cluster.folded());
             let places = places.entry(format!("{}\0{place}", short_name(&host.host.name)));
             let places = places.or_default();
@@ -219,6 +210,13 @@ impl Inventory {
             let known = places.iter().find(is_it).copied();
             match known.and_then(|at| hosts.get_mut(at)) {
                 Some(known) => {
+                    // A tool's row has the id and the details that other tables refer to.
+                    if host.is_of_tool && !known.is_of_tool {
+                        std::mem::swap(known, &mut host);
+                    }
+                    known.totals.merge(host.totals);
+                    known.cpu_load = known.cpu_load.max(host.cpu_load);
+                    known.platform.merge(host.platform);
                     if agree(&mut known.host, &host.host) {
                         unlike.push(self.conflict(&known.host.name, [known.list, host.list]));
                     }

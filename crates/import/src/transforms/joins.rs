@@ -10,6 +10,7 @@ use crate::clusters::cluster::ClusterName;
 use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, Places, VmRecord, short_name};
+use crate::model::PlatformId;
 use crate::problems::Half;
 use crate::progress::Steps;
 use crate::report::{left_out, listed};
@@ -59,6 +60,18 @@ impl Inventory {
         steps: &mut Steps<'_, '_>,
     ) {
         lists.for_each(|list| self.add_to_hosts(list, steps));
+    }
+
+    /// In a report about Proxmox VE, a guest with an empty HA state is outside HA.
+    pub(crate) fn read_empty_ha_states<'l>(&mut self, lists: impl Iterator<Item = &'l List<'l>>) {
+        if self.named_platform == Some(PlatformId::Proxmox) {
+            let reports =
+                lists.filter(|list| list.format.is_empty() && list.header.has_key("hastate"));
+            let outside = reports
+                .flat_map(List::entries)
+                .filter(|entry| entry.field("hastate").is_none());
+            self.edit_vms(outside, |_, record| record.vm.highly_available = false);
+        }
     }
 
     /// Calls `edit` for each row that is about a VM of the inventory.

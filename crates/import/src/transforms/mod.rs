@@ -6,3 +6,4 @@ pub(crate) mod named_hosts;
 pub(crate) mod physical;
 pub(crate) mod rules;
 pub(crate) mod vm_names;
+mod vm_tables;

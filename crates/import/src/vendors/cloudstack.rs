@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Format, Vendor};
 use crate::cells::list::{Entry, List};
-use crate::checks::storage_reach::LOCAL;
 use crate::facts::Issue;
+use crate::facts::LOCAL_DISKS;
 use crate::headers::columns::Column::*;
 use crate::headers::header::RowKind;
 use crate::inventory::Inventory;
@@ -141,7 +141,7 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
             .field("serviceofferingid")
             .and_then(|id| offerings.get(id));
         if offering.and_then(|one| one.field("storagetype")) == Some("local") {
-            record.flag(&LOCAL, "");
+            record.flag(&LOCAL_DISKS, "");
         }
         let cluster = record
             .vm

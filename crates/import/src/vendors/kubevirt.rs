@@ -3,6 +3,8 @@
 //! Sources: the types of kubevirt.io/v1, and the KubeVirt user guide ("Run strategies",
 //! "Unresponsive nodes", "Hugepages support").
 
+mod requests;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Format, Vendor};
@@ -10,11 +12,13 @@ use crate::base::problem::{Place, Problem};
 use crate::cells::amounts::read_memory;
 use crate::cells::list::{Entry, List};
 use crate::cells::{records, states, values};
-use crate::facts::Issue;
+use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column::*;
 use crate::headers::header::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{CheckKind, ClusterManager, HostState, ImportNote, NoteResult, PlatformId};
+use crate::model::{
+    CheckKind, ClusterManager, HostState, ImportNote, NoteResult, PlatformId, VmOverhead,
+};
 use crate::problems::Half;
 use crate::transforms::vm_names::vm_id;
 use crate::units;
@@ -217,6 +221,7 @@ fn read_node(entry: &Entry<'_>, record: &mut HostRecord) {
             None => record.flag(&UNREADABLE_AMOUNT, cell),
         }
     }
+    requests::withhold_from_node(entry, &mut record.host);
 }
 
 fn less(amount: units::Memory, other: units::Memory) -> units::Memory {
@@ -263,6 +268,7 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
     });
     inventory.edit_vms(super::rows(lists, VMS).chain(instances(lists)), read_guest);
     apply_huge_pages(inventory, lists);
+    requests::apply(inventory, lists);
     for list in lists
         .iter()
         .filter(|list| [VMS, INSTANCES].contains(&list.format))
@@ -339,15 +345,28 @@ fn apply_huge_pages(inventory: &mut Inventory, lists: &[List<'_>]) {
                         .strip_prefix("hugepages-")
                         .is_some_and(|size| used.contains(size)),
                 });
+            let of_pods = requests::of_other_pods(node)
+                .filter(|_| used.contains(""))
+                .unwrap_or_default();
             let usable = pools.filter_map(|(_, cell)| quantity(cell));
             if node.field("statusallocatablememory").is_some() {
-                record.host.reserve = Some(usable.fold(record.host.memory, less));
+                record.host.reserve = Some(usable.fold(record.host.memory, less).plus(of_pods));
             }
         }
         let is_exact = used.len() == 1
             && nodes
                 .values()
                 .any(|node| node.field("statusallocatablememory").is_some());
+        if is_exact {
+            // The overhead is ordinary memory, so it takes no huge pages.
+            let origin = Origin {
+                file: cluster.to_owned(),
+                ..Origin::default()
+            };
+            inventory.set(origin, |plan| {
+                plan.policy.vm_overhead = Some(VmOverhead::Fixed(units::Memory::ZERO))
+            });
+        }
         for record in inventory
             .vms
             .iter_mut()

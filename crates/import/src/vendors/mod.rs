@@ -265,6 +265,8 @@ impl Needs {
         let has_one = |keys: &Vec<&str>| keys.iter().any(|key| header.place(key).is_some());
         let never = self.format.never;
         self.keys.iter().all(has_one) && (never.is_empty() || !header.has_key(never))
+// A user's table of hosts or VMs may also name their devices.
+&& !(self.format.rows == RowKind::Devices && header.has_memory())
     }
 }
 

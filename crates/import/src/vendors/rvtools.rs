@@ -3,21 +3,33 @@
 //! Sources: an export of RVTools 4.7 (titles since 3.0, and the older ones prefixed with the sheet
 //! name); wvcollenburg/sizer `app/liveoptics.py`.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod access;
+mod network;
+mod rules;
+mod storage;
+
+use std::collections::BTreeMap;
 
 use super::{Format, Vendor};
-use crate::base::problem::{Place, Problem};
+use crate::cells::cpu_load;
 use crate::cells::list::List;
-use crate::cells::values;
-use crate::facts::Issue;
-use crate::headers::columns::Column::*;
+use crate::headers::columns::Column::{self, *};
 use crate::headers::header::RowKind;
-use crate::inventory::{Inventory, VmRecord, short_name};
-use crate::model::{CheckKind, ImportNote, PlatformId, StorageKind};
-use crate::transforms::rules::{self, Says};
-use headroom_document::code;
+use crate::host_evidence::CpuLoad;
+use crate::inventory::{Inventory, short_name};
+use crate::model::{CheckKind, ImportNote, PlatformId};
 
+const VMS: &str = "RVTools vInfo";
 const DATASTORES: &str = "RVTools vDatastore";
+const DISKS: &str = "RVTools vDisk";
+const DRIVES: &str = "RVTools vCD";
+const ADAPTERS: &str = "RVTools vNetwork";
+const PORT_GROUPS: &str = "RVTools vPort";
+const SWITCHES: &str = "RVTools dvSwitch";
+const PERFORMANCE: &str = "Live Optics ESX Performance";
+const NICS: &str = "RVTools vNIC";
+
+const VCENTER: (Column, &str) = (Source, "visdkserver, vcenter, vcenterserver, vcentername");
 
 const VSPHERE: Format = Format::of(PlatformId::Vsphere8);
 
@@ -37,7 +49,7 @@ const FORMATS: &[Format] = &[
             (CpuReservation, "reservation"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
         ],
         ..VSPHERE
     },
@@ -52,13 +64,13 @@ const FORMATS: &[Format] = &[
             (MemoryInUse, "consumed"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
         ],
         memory: "mib",
         ..VSPHERE
     },
     Format {
-        name: "RVTools vInfo",
+        name: VMS,
         rows: RowKind::Vms,
         needs: "vm; powerstate; template, srmplaceholder, configstatus, vmuuid, visdkserver; cpus; memory",
         reads: &[
@@ -75,7 +87,7 @@ const FORMATS: &[Format] = &[
             (FaultToleranceRole, "ftrole"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
             (CurrentHost, "host"),
             (Path, "path"),
         ],
@@ -91,8 +103,78 @@ const FORMATS: &[Format] = &[
             (Name, "vm"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
         ],
+        ..VSPHERE
+    },
+    Format {
+        name: DISKS,
+        rows: RowKind::Devices,
+        needs: "vm; path, diskpath; diskmode",
+        reads: &[
+            (Id, "vmid"),
+            (Name, "vm"),
+            (Cluster, "cluster"),
+            (Datacenter, "datacenter"),
+            VCENTER,
+            (Path, "diskpath, path"),
+            (Detail, "raw"),
+        ],
+        ..VSPHERE
+    },
+    Format {
+        name: DRIVES,
+        rows: RowKind::Devices,
+        needs: "vm; startsconnected; devicetype",
+        reads: &[
+            (Id, "vmid"),
+            (Name, "vm"),
+            (Cluster, "cluster"),
+            (Datacenter, "datacenter"),
+            VCENTER,
+            (Path, "devicetype"),
+            (Enabled, "connected, startsconnected"),
+        ],
+        ..VSPHERE
+    },
+    Format {
+        name: ADAPTERS,
+        rows: RowKind::Devices,
+        needs: "vm; network; switch",
+        reads: &[
+            (Id, "vmid"),
+            (Name, "vm"),
+            (Cluster, "cluster"),
+            (Datacenter, "datacenter"),
+            VCENTER,
+            (Enabled, "connected, startsconnected"),
+            (Detail, "network, switch"),
+        ],
+        ..VSPHERE
+    },
+    Format {
+        name: PORT_GROUPS,
+        rows: RowKind::Devices,
+        needs: "host; switch; portgroup",
+        reads: &[
+            (CurrentHost, "host"),
+            VCENTER,
+            (Detail, "portgroup, switch"),
+        ],
+        ..VSPHERE
+    },
+    Format {
+        name: SWITCHES,
+        rows: RowKind::Devices,
+        needs: "switch; hostmembers",
+        reads: &[(Name, "switch"), (Members, "hostmembers"), VCENTER],
+        ..VSPHERE
+    },
+    Format {
+        name: NICS,
+        rows: RowKind::Devices,
+        needs: "host; speed; networkdevice",
+        reads: &[(CurrentHost, "host"), VCENTER, (Detail, "speed")],
         ..VSPHERE
     },
     Format {
@@ -102,8 +184,8 @@ const FORMATS: &[Format] = &[
         reads: &[
             (Name, "name"),
             (HostCount, "hosts"),
-            (Detail, "type"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            (Detail, "type, accessible"),
+            VCENTER,
         ],
         ..VSPHERE
     },
@@ -146,7 +228,7 @@ const FORMATS: &[Format] = &[
             (SeenProcessor, "currentevc"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
         ],
         memory: "mib",
         ..VSPHERE
@@ -179,9 +261,11 @@ const FORMATS: &[Format] = &[
         reads: &[
             (Name, "name"),
             (HaEnabled, "haenabled"),
+            (HostCount, "numhosts"),
+            (Detail, "hostmonitoring"),
             (AdmissionControl, "admissioncontrolenabled"),
             (FailoverLevel, "failoverlevel"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
         ],
         memory: "mib",
         ..VSPHERE
@@ -198,10 +282,17 @@ const FORMATS: &[Format] = &[
             (Clock, "cpuclockspeed"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
         ],
         memory: "kib",
         ..VSPHERE
+    },
+    Format {
+        name: PERFORMANCE,
+        rows: RowKind::Devices,
+        needs: "host; averagecpu; peakcpu",
+        reads: &[(Name, "host"), (Detail, "peakcpu")],
+        ..Format::ANY
     },
     Format {
         name: "Live Optics VMs",
@@ -218,7 +309,7 @@ const FORMATS: &[Format] = &[
             (Template, "template"),
             (Cluster, "cluster"),
             (Datacenter, "datacenter"),
-            (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
+            VCENTER,
             (CurrentHost, "host"),
         ],
         memory: "mib",
@@ -238,93 +329,34 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
             inventory.note_list(list, &ImportNote::read(CheckKind::Rules));
         }
     }
-    apply_datastores(inventory, lists);
+    read_peaks(inventory, lists);
+    rules::rebuild(inventory, lists);
+    storage::apply(inventory, lists);
+    network::apply_port_groups(inventory, lists);
+    network::limit_link_speed(inventory, lists);
 }
 
-/// A row of vDatastore.
-struct Datastore {
-    vcenter: String,
-    is_vsan: bool,
-    /// The short names of the hosts that mount it; empty if the export does not name them.
-    hosts: BTreeSet<String>,
-}
-
-const PARTLY_MOUNTED: Issue = Issue {
-    code: code::LOST_MEANING,
-    note: None,
-    text: (
-        "VM is on a datastore that only some hosts mount, and can restart only on those",
-        "VMs are on datastores that only some hosts mount, and can restart only on those",
-    ),
-    action: "Mount the datastore on all hosts of the cluster.",
-};
-
-/// Restricts each VM to the hosts that mount its datastore, and records which clusters use vSAN.
-fn apply_datastores(inventory: &mut Inventory, lists: &[List<'_>]) {
-    let mut datastores: BTreeMap<String, Vec<Datastore>> = BTreeMap::new();
-    for entry in super::rows(lists, DATASTORES) {
-        // "# Hosts" and "Hosts" have the same key.
-        let cells = entry.texts(HostCount);
-        let names = cells.filter(|cell| values::count(cell).is_err() || cell.contains('.'));
-        let hosts = names.flat_map(values::names).map(|host| short_name(&host));
-        datastores
-            .entry(entry.owned(Name))
-            .or_default()
-            .push(Datastore {
-                vcenter: entry.owned(Source),
-                is_vsan: entry
-                    .field("type")
-                    .is_some_and(|kind| kind.eq_ignore_ascii_case("vsan")),
-                hosts: hosts.collect(),
-            });
-    }
-    let mut hosts_of = BTreeMap::new();
-    for record in &inventory.hosts {
-        let hosts: &mut Vec<_> = hosts_of.entry(&record.cluster).or_default();
-        hosts.push((short_name(&record.host.name), &record.host.name));
-    }
-    let mut on_vsan = BTreeSet::new();
-    for record in &mut inventory.vms {
-        let mut named = datastores.get(&record.datastore).into_iter().flatten();
-        let Some(datastore) = named.find(|one| one.holds(record)) else {
-            continue;
-        };
-        if datastore.is_vsan {
-            on_vsan.insert(record.origin());
+/// Gives each host its peak CPU load from Live Optics.
+fn read_peaks(inventory: &mut Inventory, lists: &[List<'_>]) {
+    for list in lists.iter().filter(|list| list.format == PERFORMANCE) {
+        let places = list.header.places_where(cpu_load::is_column);
+        let mut rows: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for entry in list.entries() {
+            rows.entry(short_name(&entry.owned(Name)))
+                .or_default()
+                .push(entry);
         }
-        let hosts = hosts_of.get(&record.cluster).map_or(&[][..], Vec::as_slice);
-        let mounts = |(short, _): &&(String, &String)| datastore.hosts.contains(short);
-        // A datastore of a single host is reported as local storage.
-        let is_partial = datastore.hosts.len() > 1 && !hosts.iter().all(|host| mounts(&host));
-        if is_partial && !record.cluster.name.is_empty() && !record.vm.host_bound {
-            let name = record.datastore.clone();
-            let mounting = hosts.iter().filter(mounts).map(|(_, name)| (*name).clone());
-            rules::put(record, &Says::MustRunOn(mounting.collect()), &name);
-            record.flag(&PARTLY_MOUNTED, &name);
+        for record in &mut inventory.hosts {
+            for entry in rows
+                .get(&short_name(&record.host.name))
+                .into_iter()
+                .flatten()
+            {
+                let peak = places
+                    .iter()
+                    .find_map(|&place| CpuLoad::read(entry, place, &record.host));
+                record.cpu_load = record.cpu_load.max(peak);
+            }
         }
-    }
-    for origin in on_vsan {
-        inventory.set(origin.clone(), |plan| {
-            plan.storage.kind.get_or_insert(StorageKind::VsanOriginal);
-        });
-        let problem = Problem::warning(
-            code::LOST_MEANING,
-            Place::Field("storage.kind"),
-            "The cluster uses vSAN. The export has no storage policy, so the default is assumed."
-                .to_owned(),
-            "Enter the vSAN architecture and the policy under storage.",
-        );
-        inventory.problems.push_for(origin, problem, None);
-    }
-}
-
-impl Datastore {
-    /// Datastores of different datacenters or vCenters can have the same name.
-    fn holds(&self, record: &VmRecord) -> bool {
-        let host = record.vm.current_hosts.first();
-        let is_mounted = host.is_some_and(|host| self.hosts.contains(&short_name(host)));
-        let vcenter = &record.cluster.source;
-        (self.vcenter.is_empty() || vcenter.is_empty() || self.vcenter == *vcenter)
-            && (self.hosts.is_empty() || is_mounted)
     }
 }

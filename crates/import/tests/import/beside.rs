@@ -72,8 +72,8 @@ fn a_vm_of_two_exports_is_one() {
     let _wording = wording::snapshot!();
     let later = VMS.replace("64,k1", "96,k2");
     let found = opened(&[("a.csv", HOSTS), ("b.csv", VMS), ("c.csv", &later)], "");
-    assert!(lines(&found.plan).contains("ora 96 GiB 4 vCPU on k2\nweb 8 GiB 2 vCPU on k2\n"));
-    wording::check_problem(&found.problems, 3205, &["ora"]);
+    assert!(lines(&found.plan).contains("ora 96 GiB 4 vCPU on k1\nweb 8 GiB 2 vCPU on k2\n"));
+    wording::check_problem(&found.problems, 3205, &["ora", "b.csv", "c.csv"]);
 }
 
 #[test]

@@ -6,6 +6,7 @@
 
 mod govc;
 mod kubevirt;
+mod labs;
 mod pacemaker;
 mod powershell;
 mod proxmox;
@@ -140,6 +141,20 @@ impl StandIn {
         healthy
     }
 
+    /// Checks that the link omits the secrets that these edits plant, and still gives the same plan.
+    #[track_caller]
+    fn check_secrets(&self, commands: &str, edits: &[(&str, &str)]) {
+        let fixture = edits
+            .iter()
+            .fold(self.fixture.clone(), |fixture, (before, secret)| {
+                edited(&fixture, before, &format!("{secret}{before}"))
+            });
+        let (is_success, link) = self.run(commands, &fixture, "");
+        assert!(is_success && fixture.contains(MARKER));
+        expect_no_secret(&link);
+        assert_eq!(open(&link), self.plan(commands, &[]));
+    }
+
     /// Checks that the commands print no link if one of these calls fails.
     #[track_caller]
     fn check_failures(&self, commands: &str, calls: &[&str]) {
@@ -151,6 +166,32 @@ impl StandIn {
             );
         }
     }
+}
+
+/// Stands for a password in a fixture.
+const MARKER: &str = "S3CRET";
+
+#[track_caller]
+fn expect_no_secret(link: &str) {
+    let data = link
+        .split_once("#i1")
+        .unwrap()
+        .1
+        .trim()
+        .replace('-', "+")
+        .replace('_', "/");
+    let padded = format!("{data:=<0$}", data.len().next_multiple_of(4));
+    let output = Command::new("sh")
+        .args([
+            "-c",
+            r#"printf %s "$1" | base64 -d | gzip -d"#,
+            "-",
+            &padded,
+        ])
+        .output()
+        .unwrap();
+    let text = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success() && !text.contains(MARKER), "{text}");
 }
 
 #[track_caller]

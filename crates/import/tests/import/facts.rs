@@ -31,7 +31,10 @@ pub fn named(files: &[String]) -> Vec<(&str, &str)> {
 }
 
 pub fn results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
-    let notes = plan.import_notes.iter().filter(|note| note.check == check);
+    let notes = plan
+        .import_notes
+        .iter()
+        .filter(|note| note.check == check && !note.is_platform_guess());
     notes.map(|note| note.result).collect()
 }
 

@@ -64,7 +64,10 @@ fn vms_of_kubevirt_are_as_large_as_their_instance_or_its_type() {
         all.contains("8 GiB 4 vCPU on k1") && all.contains("1 GiB 1 vCPU on k2"),
         "{all}"
     );
-    assert!(all.ends_with("b 8 GiB 4 vCPU, stopped\n"), "{all}");
+    assert!(
+        all.ends_with("b 8 GiB 4 vCPU, stopped, reserves 0 GiB and 1 GHz\n"),
+        "{all}"
+    );
     let without = opened(&[("k", &items.replace("TYPE", ""))], "");
     assert!(is_part(&without) && without.plan.vms.len() == 2);
 }

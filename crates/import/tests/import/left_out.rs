@@ -184,8 +184,8 @@ fn columns_with_a_meaning_are_named_with_what_is_lost() {
     let _wording = wording::snapshot!();
     let v_info = "VM,Powerstate,Template,CPUs,Memory,Latency Sensitivity,Connection state,\
          Cluster rule(s),Cluster rule name(s),Host\n\
-         a,poweredOn,False,2,4096,high,connected,antiAffinity,apart-a,e1\n\
-         b,poweredOn,False,2,4096,normal,orphaned,antiAffinity,apart-a,e2\n\
+         a,poweredOn,False,2,4096,high,connected,VM to host,apart-a,e1\n\
+         b,poweredOn,False,2,4096,normal,orphaned,VM to host,apart-a,e2\n\
          c,poweredOn,False,2,4096,normal,connected,,,e2\n";
     let opened = open(&format!("{V_HOST}\n{v_info}"));
     says(&opened, 3418, &["2", "a (apart-a), b (apart-a)"]);

@@ -273,3 +273,40 @@ fn other_clusters_and_snapshots_add_no_capacity() {
         }
     }
 }
+
+#[test]
+fn the_pacemaker_configuration_follows_its_hosts_and_vms() {
+    let text = cib((64, 16), (8, 2));
+    let files = [("cib", &*text), ("hosts", HOSTS)];
+    for form in ["", "names=new", "vms=grouped&names=new"] {
+        let plan = opened(&files, form).plan;
+        let configuration = plan.pacemaker.as_ref().unwrap();
+        assert!(
+            configuration
+                .nodes
+                .iter()
+                .map(|node| &node.name)
+                .eq(plan.hosts.iter().map(|host| &host.name))
+        );
+        assert!(
+            configuration
+                .vms()
+                .map(|vm| &vm.name)
+                .eq(plan.vms.iter().map(|vm| &vm.name))
+        );
+        assert_eq!(plan.hosts[0].name == "n1", form.is_empty());
+        assert_eq!(
+            detect_and_open_text(VMS, Some(&plan))
+                .unwrap()
+                .plan
+                .pacemaker,
+            None
+        );
+    }
+}
+
+#[test]
+fn two_cibs_in_one_file_are_refused() {
+    let both = cib((64, 16), (8, 2)) + &cib((64, 16), (40, 2));
+    assert_eq!(detect_and_open_text(&both, None).unwrap_err().code.0, 3201);
+}

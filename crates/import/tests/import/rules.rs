@@ -97,9 +97,20 @@ fn rules_of_drs_are_rules_of_the_plan() {
     );
     let apart = [a, b, c].map(|vm| vm.anti_affinity.as_deref());
     assert_eq!(apart, [Some("apart"), Some("apart"), None]);
-    assert!(b.rules == ["second"] && c.rules == ["second"]);
-    let together = [a, b, c].map(|vm| vm.affinity.as_deref());
-    assert_eq!(together, [None, Some("together"), Some("together")]);
+    assert!(b.rules == c.rules && b.rules.len() == 2 && a.rules.is_empty());
+    let hardness = |name| {
+        found
+            .plan
+            .rules
+            .iter()
+            .find(|rule| rule.name == name)
+            .unwrap()
+            .hard
+    };
+    assert_eq!(
+        (hardness("second"), hardness("together")),
+        (None, Some(false))
+    );
     assert_eq!(
         (&*a.possible_owners, &*c.preferred_owners),
         (&["esx1".to_owned()][..], &["esx2".to_owned()][..])
@@ -120,8 +131,8 @@ fn rules_without_their_vms_are_said_and_short_references_are_found() {
     let rules = "Name,Enabled,KeepTogether,VMIds\nlost,True,False,System.String[]\nkept,True,True,vm-1;vm-2\n";
     let found = opened(&[("i", V_INFO), ("h", V_HOST), ("r", rules)], TOGETHER);
     assert!(lines(&found.plan).contains("web 4 GiB 2 vCPU on esx1, High"));
-    assert_eq!(vm(&found.plan, "web").affinity.as_deref(), Some("kept"));
-    assert_eq!(vm(&found.plan, "db").affinity.as_deref(), Some("kept"));
+    assert_eq!(vm(&found.plan, "web").rules, ["kept"]);
+    assert_eq!(vm(&found.plan, "db").rules, ["kept"]);
     assert!(codes(&found).contains(&"E3418".to_owned()));
 }
 

@@ -110,7 +110,7 @@ fn clusters_of_kubernetes_do_not_mix() {
     for (name, host, memory) in [("one", "m", "8 GiB"), ("two", "n", "16 GiB")] {
         let found = opened(&files, &choosing(&files, name, ""));
         assert_eq!(vm(&found, "a").possible_owners, [host], "{name}");
-        let vms = format!("a {memory} 2 vCPU on {host}\n");
+        let vms = format!("a {memory} 2 vCPU on {host}, reserves 0 GiB and 500 MHz\n");
         assert!(lines(&found.plan).ends_with(&vms), "{}", lines(&found.plan));
     }
 }

@@ -131,8 +131,8 @@ fn vms_instances_and_nodes_of_kubernetes_come_in_one_list() {
         PlatformId::KvmPacemaker,
         "k1 64 GiB 16 cores 16 threads 2.5 GHz
          k2 64 GiB 16 cores 16 threads 2.5 GHz maintenance
-         a 8 GiB 4 vCPU on k1
-         b 512 MiB 1 vCPU, stopped",
+         a 8 GiB 4 vCPU on k1, reserves 0 GiB and 1 GHz
+         b 512 MiB 1 vCPU, stopped, reserves 0 GiB and 250 MHz",
     );
 }
 

@@ -40,8 +40,12 @@ fn line_endings_and_a_byte_order_mark_change_nothing() {
 
 #[test]
 fn each_cloud_names_its_manager() {
+    let collected = KUBEVIRT.replace(
+        r#""kind":"Node""#,
+        r#""kind":"Node","otherPodRequests":{"memory":0,"cpu":0}"#,
+    );
     for (files, manager) in [
-        (&[KUBEVIRT][..], ClusterManager::KubeVirt),
+        (&[&*collected][..], ClusterManager::KubeVirt),
         (&OVIRT, ClusterManager::Ovirt),
         (&OPENSTACK, ClusterManager::OpenStack),
         (&CLOUDSTACK, ClusterManager::CloudStack),
@@ -72,7 +76,7 @@ fn kubevirt_nodes_offer_what_is_allocatable() {
     let all = import(&[KUBEVIRT], &[(r#""guest""#, pages)]);
     assert_eq!(
         (reserves(&all), results(&all.plan, CheckKind::Capacity)),
-        (gib(44), vec![])
+        (gib(44), vec![NoteResult::NotExported])
     );
     let some = import(
         &[KUBEVIRT],
@@ -81,7 +85,7 @@ fn kubevirt_nodes_offer_what_is_allocatable() {
     assert_eq!(reserves(&some), gib(4));
     assert_eq!(
         results(&some.plan, CheckKind::Capacity),
-        [NoteResult::Unread]
+        [NoteResult::NotExported, NoteResult::Unread]
     );
 
     let label = r#""k2","labels":{"kubevirt.io/schedulable":"true"}"#;

@@ -4,6 +4,10 @@
 
 use serde::{Deserialize, Serialize};
 
+/// The problem codes that have a meaning in stored notes.
+const ASSUMED_PLATFORM: u32 = 3412;
+const STOPPED_VMS: u32 = 3434;
+
 /// A check of the verdict.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
@@ -57,6 +61,16 @@ pub enum NoteResult {
 }
 
 impl ImportNote {
+    /// Whether the note records that the import guessed the platform.
+    pub fn is_platform_guess(&self) -> bool {
+        self.code == Some(ASSUMED_PLATFORM)
+    }
+
+    /// Whether the note concerns only powered-off VMs. It counts as [`NoteResult::Unread`] if the plan counts them.
+    pub fn is_about_stopped_vms(&self) -> bool {
+        self.code == Some(STOPPED_VMS)
+    }
+
     /// A note with a text.
     pub fn new(check: CheckKind, result: NoteResult, text: impl Into<String>) -> ImportNote {
         ImportNote {

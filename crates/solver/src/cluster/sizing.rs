@@ -12,8 +12,10 @@
 
 use crate::base::explain::{DEFAULT, Explanation, Input};
 use crate::cluster::Size;
+use crate::model::platform::kubevirt_overhead;
 use crate::model::{
-    DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory, VmOverhead,
+    ClusterManager, DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory,
+    VmOverhead,
 };
 use crate::settings::PolicyInForce;
 use crate::settings::host::host_reserve;
@@ -126,6 +128,9 @@ pub fn vm_overhead(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Memory 
 fn overhead_of(plan: &Plan, policy: &PolicyInForce, memory: Memory, vcpus: u32) -> Memory {
     match policy.vm_overhead.value {
         VmOverhead::Fixed(amount) => amount,
+        VmOverhead::Formula if plan.foreign_manager() == Some(ClusterManager::KubeVirt) => {
+            kubevirt_overhead(memory, vcpus)
+        }
         VmOverhead::Formula => plan.platform_facts().vm_overhead.value.of(memory, vcpus),
     }
 }

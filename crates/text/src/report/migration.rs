@@ -126,7 +126,15 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
         ),
         (stuck, _) => format!("Live migration does not converge for {}.", vms(stuck)),
     };
-    result + &times + &never + &disk_copies(plan, &environment)
+    let speed = crate::settings::NetworkInForce::of(plan).link_speed;
+    // Most exports lack the speed, and their users have seen no form that asks for it.
+    let link =
+        if speed.is_default() && plan.network.ports.is_empty() && !plan.import_notes.is_empty() {
+            format!(" A link of {} is assumed.", speed.value)
+        } else {
+            String::new()
+        };
+    result + &times + &link + &never + &disk_copies(plan, &environment)
 }
 
 /// States for how many VMs the times include a disk copy, and for how many its size is assumed.

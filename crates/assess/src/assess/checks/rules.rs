@@ -7,7 +7,7 @@ use crate::assess::blocking_rules::VmRule;
 use crate::assess::{Answers, Basis, soft_affinity};
 use crate::base::words::list;
 use crate::cluster::{Clash, Cluster, VmIndex};
-use crate::model::{CheckKind, FailureUnit, Plan};
+use crate::model::{CheckKind, FailureUnit, Plan, PlatformId};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::survival::{Level, Verdict};
@@ -27,6 +27,9 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
         || cluster.units.iter().any(|unit| unit.vms.len() > 1)
         || cluster.vms.iter().any(|vm| vm.claim.allowed.is_some());
     if let Some(finding) = broken_soft_rule(answers, levels) {
+        if answers.findings.may_enforce_affinity && answers.findings.soft_affinity.is_some() {
+            return new(CheckState::Unconfirmed, &finding).and("vSphere HA ignores VM affinity rules in version 6, which is not verified for later versions.");
+        }
         new(CheckState::Pass, &finding)
     } else if has_rules {
         new(CheckState::Pass, "No placement rule is violated.")
@@ -38,6 +41,15 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
             "The plan specifies no placement rules.",
         )
     }
+}
+
+/// Whether the rules were imported from a vSphere that is newer than the source for treating affinity as soft
+/// (vSphere Availability 6.7, "vSphere HA and DRS Affinity Rules").
+pub(super) fn may_enforce_affinity(plan: &Plan) -> bool {
+    matches!(
+        plan.platform,
+        PlatformId::Vsphere7 | PlatformId::Vsphere8 | PlatformId::Vsphere9
+    ) && was_read(&plan.import_notes, CheckKind::Rules)
 }
 
 /// Whether a soft rule is broken now, or after a failure within the target.

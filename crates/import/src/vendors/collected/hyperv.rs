@@ -10,6 +10,7 @@ use super::Collected;
 use super::cluster::{LOCAL_IMAGE, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
 use super::envelope::Envelope;
 use super::fields::Fields;
+use super::networks::Networks;
 use crate::base::problem::Problem;
 use crate::inventory::short_name;
 use crate::model::{
@@ -43,13 +44,21 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     if settings.is("s2d") {
         cluster.plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     }
+    if settings.is("autoBalancer") {
+        const BALANCER: &str =
+            "The cluster balances VMs automatically, so this placement can change.";
+        cluster.note(CheckKind::Restart, NoteResult::Read, BALANCER);
+    }
+    let mut networks = Networks::default();
     for node in inventory.list("nodes") {
         let id = short_name(node.text("name"));
         let record = inventory
             .list("hosts")
             .iter()
             .find(|host| short_name(host.text("name")) == id);
-        cluster.add_host(&id, host(node, record.unwrap_or(&Value::Null)))?;
+        let record = record.unwrap_or(&Value::Null);
+        cluster.add_host(&id, host(node, record))?;
+        networks.add_host(&cluster, &id, record);
     }
     set_reserves(&mut cluster, &inventory);
     set_quorum(&mut cluster, &inventory);
@@ -75,6 +84,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
             const NO_GROUP: &str = "No cluster group was found for these VMs, so their owners and rules are unknown: {}.";
             cluster.flag_vm((CheckKind::Rules, NoteResult::Unread, NO_GROUP), index);
         }
+        networks.apply(&mut cluster, index, record);
         apply_storage(&mut cluster, index, record, resources);
     }
     for (name, vms) in classes {
@@ -103,7 +113,25 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
             cluster.flag((CheckKind::Inventory, NoteResult::Unread, UNLISTED), group);
         }
     }
+    set_cpu_load(&mut cluster, &inventory);
     Ok(cluster)
+}
+
+fn set_cpu_load(cluster: &mut Collected, inventory: &Value) {
+    let loads = inventory.list("hosts").iter().filter_map(|record| {
+        let host = &cluster.plan.hosts[cluster.host(&short_name(record.text("name")))?];
+        Some(
+            host.clock
+                .times(host.cores.into())
+                .times(record.number("cpuPercent")?)
+                .mhz()
+                / 100,
+        )
+    });
+    let load = loads.fold(0, u64::saturating_add);
+    if load > 0 {
+        cluster.plan.set_cpu_load(Megahertz::new(load), false);
+    }
 }
 
 fn platform(inventory: &Value) -> Option<PlatformId> {

@@ -10,6 +10,7 @@ pub(crate) mod fields;
 mod govc;
 mod hyperv;
 mod merge;
+mod networks;
 mod pacemaker;
 pub(crate) mod proxmox;
 pub(crate) mod proxmox_storage;

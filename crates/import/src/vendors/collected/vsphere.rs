@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::Collected;
 use super::cluster::{POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE};
 use super::fields::Fields;
+use super::networks::Networks;
 use crate::base::problem::Problem;
 use crate::model::{
     CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, Power, Priority,
@@ -84,6 +85,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
     cluster.hides_processor = Some(part.hosts.iter().all(|host| !host.text("evc").is_empty()));
     let is_ha_enabled = config.is("haEnabled") && config.text("hostMonitoring") != "disabled";
     cluster.plan.policy.ha_enabled = part.config.map(|_| is_ha_enabled);
+    let mut networks = Networks::default();
     for record in &part.hosts {
         record
             .text("datacenter")
@@ -96,6 +98,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
             cluster.flag((CheckKind::Ha, NoteResult::Unread, NO_AGENT), &host.name);
         }
         cluster.add_host(record.text("id"), host)?;
+        networks.add_host(&cluster, record.text("id"), record);
     }
     let mut has_vsan = false;
     for record in &part.vms {
@@ -108,6 +111,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
             const UNPROTECTED: &str = "vSphere HA reports these VMs as unprotected: {}.";
             cluster.flag_vm((CheckKind::Ha, NoteResult::Unread, UNPROTECTED), index);
         }
+        networks.apply(&mut cluster, index, record);
         has_vsan |= apply_storage(&mut cluster, index, record, datastores);
     }
     if has_vsan {
@@ -129,6 +133,15 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
         add_rule(&mut cluster, rule, config);
     }
     set_reserves(&mut cluster, config);
+    if let Some(load) = part
+        .hosts
+        .iter()
+        .filter_map(|host| host.number("usedMhz"))
+        .reduce(u64::saturating_add)
+        .filter(|&load| load > 0)
+    {
+        cluster.plan.set_cpu_load(Megahertz::new(load), false);
+    }
     Ok(cluster)
 }
 

@@ -3,7 +3,7 @@
 //! The shapes are those that govc 0.55 prints for vcsim (`cli/object/collect.go`, `cli/cluster/rule/info.go`).
 
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
-use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
+use headroom::model::CheckKind::{Capacity, Cpu, Ha, Rules, Storage};
 use headroom::model::{PlatformId, Priority};
 use headroom::units::Memory;
 
@@ -49,6 +49,15 @@ fn fixture() -> String {
         let properties = [
             ("parent", &*reference("domain-c1")),
             ("summary.hardware", hardware),
+            ("summary.quickStats.overallCpuUsage", "1234"),
+            (
+                "network",
+                &format!(
+                    "[{},{}]",
+                    reference("lan"),
+                    reference(&format!("edge-{number}"))
+                ),
+            ),
             ("summary.config.product", r#"{"version":"7.0.3"}"#),
             ("runtime.connectionState", r#""connected""#),
             ("runtime.powerState", r#""poweredOn""#),
@@ -69,6 +78,7 @@ fn fixture() -> String {
             ),
             ("summary.config.memorySizeMB", "8192"),
             ("summary.config.numCpu", "2"),
+            ("network", &format!("[{}]", reference("lan"))),
             ("summary.config.memoryReservation", "1024"),
             ("runtime.host", host),
             ("runtime.powerState", r#""poweredOn""#),
@@ -151,6 +161,8 @@ fn unsafe_clusters_are_never_safe() {
                 Fail,
             ),
             ("fileName", "systemId", Storage, Fail),
+            (r#""lan"}]"#, r#""edge-1"}]"#, Rules, Unconfirmed),
+            ("1234", "30000", Cpu, Unconfirmed),
             ("fileName", "vgpu", Rules, Unconfirmed),
         ],
     );
@@ -159,6 +171,20 @@ fn unsafe_clusters_are_never_safe() {
     assert_eq!(
         (db.id(0), db.priority, db.memory_reservation),
         (Some("vm-1"), Priority::High, Memory::from_gib(1))
+    );
+    vcenter.check_secrets(
+        &script,
+        &[
+            (
+                r#""hostMonitoring""#,
+                r#""option":[{"key":"das.token","value":"a\"S3CRET"}],"#,
+            ),
+            (
+                r#""cpuMhz""#,
+                r#""otherIdentifyingInfo":[{"identifierValue": "S3CRET"}],"#,
+            ),
+            (r#""fileName""#, r#""serviceURI": "S3CRET","#),
+        ],
     );
     assert_eq!(db.preferred_owners, ["esx1"]);
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(6)));
@@ -177,10 +203,17 @@ fn unsafe_clusters_are_never_safe() {
 
 #[test]
 fn the_one_liner_names_what_it_lacks() {
+    if !test_support::require_tool("jq") {
+        return;
+    }
     let (vcenter, line) = (
         StandIn::new("govc-line", "govc", GOVC, &fixture()),
         one_liner("govc"),
     );
     expect_unconfirmed(&vcenter.plan(line, &[]), &[Storage, Rules, Ha]);
+    vcenter.check_secrets(line, &[
+(r#""numCpu":2"#, r#""annotation":"S3CRET","#),
+(r#""summary":{"runtime""#, r#""value":[{"value":"S3CRET"}],"config":{"extraConfig":[{"key":"guestinfo.userdata","value":"S3CRET"}]},"#),
+]);
     vcenter.check_failures(line, &["find", "host.info", "vm.info"]);
 }

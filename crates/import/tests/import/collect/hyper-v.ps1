@@ -4,7 +4,7 @@ function Assert-Call($Name) { if ($case -eq "fail-$Name") { Write-Error "$Name f
 function Get-Cluster { [pscustomobject]@{ S2DEnabled = 0; DynamicQuorum = 1; ClusterEnforcedAntiAffinity = [int] ($case -eq 'enforced') } }
 function Get-ClusterQuorum {
     Assert-Call quorum
-    $witness = @{ ResourceType = 'File Share Witness'; State = $(if ($case -eq 'failed-witness') { 'Failed' } else { 'Online' }) }
+    $witness = @{ ResourceType = 'File Share Witness'; PrimaryKey = 'S3CRET'; State = $(if ($case -eq 'failed-witness') { 'Failed' } else { 'Online' }) }
     [pscustomobject]@{ Cluster = 'lab'; QuorumType = 'Majority'; QuorumResource = $(if ($case -ne 'no-witness') { $witness }) }
 }
 function Get-ClusterNode {
@@ -19,6 +19,7 @@ function Get-VMHost($ComputerName) {
 }
 function Get-CimInstance($ClassName, $ComputerName) {
     Assert-Call cim
+    if ($ClassName -like '*HvStats*') { return @{ Name = '_Total'; PercentTotalRunTime = $(if ($case -eq 'busy') { 80 } else { 3 }) } }
     [pscustomobject]@{ NumberOfCores = 16; MaxClockSpeed = 2400; FreePhysicalMemory = 48GB / 1KB }
 }
 function Get-VM($ComputerName) {
@@ -29,13 +30,15 @@ function Get-VM($ComputerName) {
             ProcessorCount = 4; MemoryAssigned = 8GB; MemoryDemand = 6GB; MemoryStartup = 4GB; MemoryMinimum = 2GB
             MemoryMaximum = 16GB; DynamicMemoryEnabled = $true; IsClustered = $case -ne 'not-clustered'; ComputerName = "HV$number"
             ConfigurationLocation = '\\files\vms'; HardDrives = @(@{ Path = $disk })
+            Notes = 'S3CRET'; NetworkAdapters = @(@{ SwitchName = 'LAN' })
             DvdDrives = @(@{ Path = $(if ($case -eq 'local-image') { 'C:\setup.iso' }) }) }
     }
 }
+function Get-VMSwitch($ComputerName) { if ($case -ne 'network' -or $ComputerName -eq 'hv1') { @{ Name = 'lan'; Notes = 'S3CRET' } } }
 function Get-VMAssignableDevice($VM) { if ($case -eq 'device') { @{ LocationPath = 'PCIROOT(0)' } } }
 function Get-ClusterGroup {
     foreach ($number in 1, 2) {
-        [pscustomobject]@{ Name = "Role $number"; State = 'Online'; Priority = 4000 - 1000 * $number; Owners = @("hv$number")
+        [pscustomobject]@{ Name = "Role $number"; State = 'Online'; Description = 'S3CRET'; Priority = 4000 - 1000 * $number; Owners = @("hv$number")
             AntiAffinityClassNames = @(if ($case -eq 'enforced') { 'apart' }) }
     }
 }

@@ -14,10 +14,15 @@ const FIXTURE: &str = r#"
 {"kind":"VirtualMachineInstance","metadata":{"name":"db","namespace":"prod"},
  "spec":{"volumes":[{"name":"root","dataVolume":{"name":"db"}}],"domain":{"cpu":{"cores":2},"memory":{"guest":"8Gi"}}},
  "status":{"nodeName":"k1","phase":"Running","conditions":[{"type":"LiveMigratable","status":"True"}]}},
+{"kind":"Pod","metadata":{"name":"cache"},"spec":{"nodeName":"k2","containers":[{"resources":{"requests":{"cpu":"100m","memory":"500Mi"}}}]}},
+{"kind":"Pod","metadata":{"name":"queue"},"spec":{"nodeName":"k3","containers":[{"resources":{"requests":{"cpu":"100m","memory":"500Mi"}}}]}},
 {"kind":"VirtualMachineClusterInstancetype","metadata":{"name":"u1.small"},"spec":{"cpu":{"guest":1},"memory":{"guest":"2Gi"}}}]}"#;
 
 #[test]
 fn unsafe_clusters_are_never_safe() {
+    if !test_support::require_tool("jq") {
+        return;
+    }
     let cluster = StandIn::new(
         "kubevirt",
         "kubectl",
@@ -29,6 +34,17 @@ fn unsafe_clusters_are_never_safe() {
     for edit in [
         (r#"schedulable":"true"}"#, r#"schedulable":"false"}"#),
         ("Always", "Manual"),
+        ("500Mi", "56Gi"),
+        ("100m", "31900m"),
+        (r#""cores":2"#, r#""cores":32,"dedicatedCpuPlacement":true"#),
+        (
+            r#""domain":{"#,
+            r#""domain":{"resources":{"requests":{"memory":"65000Mi"}},"#,
+        ),
+        (
+            r#""domain":{"#,
+            r#""domain":{"devices":{"gpus":[{"name":"a","deviceName":"b"}]},"#,
+        ),
         (
             r#""dataVolume":{"name":"db"}"#,
             r#""hostDisk":{"path":"/db.img","type":"Disk"}"#,
@@ -45,5 +61,27 @@ fn unsafe_clusters_are_never_safe() {
         let summary = summary(&cluster.plan(&script, &[edit]));
         assert!(!summary.status.recovers(), "{edit:?}: {summary:#?}");
     }
+    cluster.check_secrets(
+        &script,
+        &[
+            (
+                r#"{"name":"root""#,
+                r#"{"name":"init","cloudInitNoCloud":{"userData":"password: S3CRET"}},"#,
+            ),
+            (
+                r#""namespace""#,
+                r#""annotations":{"last-applied":"S3CRET"},"labels":{"token":"S3CRET"},"#,
+            ),
+            (
+                r#""resources""#,
+                r#""env":[{"name":"KEY","value":"S3CRET"}],"#,
+            ),
+            (r#""type":"Live"#, r#""message":"S3CRET","#),
+            (
+                r#""cpu":{"cores""#,
+                r#""firmware":{"kernelBoot":{"kernelArgs":"S3CRET"}},"#,
+            ),
+        ],
+    );
     cluster.check_failures(&script, &["get"]);
 }

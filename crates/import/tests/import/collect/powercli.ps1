@@ -1,19 +1,21 @@
 # Stand-ins for a model-written vCenter; $case selects a fault. The properties follow Broadcom's
 # PowerCLI reference and the vSphere Web Services API reference.
-$uid = '/VIServer=lab\admin@vc1:443/'
+$uid = '/VIServer=lab\S3CRET@vc1:443/'
 $names = @('A'; if ($case -eq 'two') { 'B' })
 $numbers = 1..(2 * $names.Count)
 function Get-Datacenter($Cluster, $VMHost) { @{ Name = 'dc' } }
 function Get-Cluster {
     foreach ($name in $names) {
         [pscustomobject]@{ Name = $name; Uid = $uid; HAEnabled = $case -ne 'ha-off'; HARestartPriority = 'High'
-            ExtensionData = @{ Summary = @{ EffectiveMemory = 118784 } } }
+            ExtensionData = @{ Summary = @{ EffectiveMemory = 118784 }; ConfigurationEx = @{ DasConfig = @{ Option = @(@{ Key = 'das.token'; Value = 'S3CRET' }) } } } }
     }
 }
 function Get-VMHost {
     foreach ($number in $numbers) {
         [pscustomobject]@{ Name = "esx$number"; Id = "HostSystem-host-$number"; Uid = $uid; Version = '8.0.2'; NumCpu = 16
+            CpuUsageMhz = $(if ($case -eq 'busy') { 25000 } else { 900 })
             CpuTotalMhz = 32000; MemoryTotalGB = 64; Parent = @{ Name = $names[[math]::Floor(($number - 1) / 2)] }
+            ExtensionData = @{ Network = @([pscustomobject]@{ Value = $(if ($case -eq 'network') { "edge-$number" } else { 'edge-1' }) }) }
             ConnectionState = $(if ($case -eq 'maintenance' -and $number -eq 2) { 'Maintenance' } else { 'Connected' }) }
     }
 }
@@ -22,8 +24,8 @@ function Get-VM {
         $backing = @{ SystemId = $(if ($case -eq 'device') { 'a-b' }) }
         [pscustomobject]@{ Name = ('erp', 'db')[$number % 2]; Id = "VirtualMachine-vm-$number"; Uid = $uid; PowerState = 'PoweredOn'
             NumCpu = 2; MemoryGB = 8; HARestartPriority = 'ClusterRestartPriority'; VMHost = @{ Id = "HostSystem-host-$number" }
-            DatastoreIdList = @('Datastore-datastore-1')
-            ExtensionData = @{ Summary = @{ Config = @{ MemoryReservation = 1024 } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }) } } } }
+            DatastoreIdList = @('Datastore-datastore-1'); Notes = 'S3CRET'
+            ExtensionData = @{ Network = @([pscustomobject]@{ Value = 'edge-1' }); Summary = @{ Config = @{ MemoryReservation = 1024 } }; Config = @{ Hardware = @{ Device = @(@{ Backing = $backing }) } } } }
     }
 }
 function Get-Datastore {

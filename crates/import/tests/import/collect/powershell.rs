@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::format::import::detect_and_open_each;
-use headroom::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Rules, Storage};
+use headroom::model::CheckKind::{Capacity, Cpu, Ha, Inventory, Quorum, Rules, Storage};
 use headroom::model::{HostState, Plan, PlatformId, Priority, Witness};
 use headroom::units::Memory;
 use test_support::powershell;
@@ -31,6 +31,10 @@ fn run(
         cases.join("', '")
     );
     let output = powershell::run(&text, &[])?;
+    output
+        .lines()
+        .filter(|line| line.contains("#i1"))
+        .for_each(super::expect_no_secret);
     let lines = output.lines().filter_map(|line| line.split_once(' '));
     Some(
         lines
@@ -53,6 +57,8 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
         ("local-disk", Storage, Fail),
         ("local-image", Storage, Unconfirmed),
         ("device", Rules, Unconfirmed),
+        ("busy", Cpu, Unconfirmed),
+        ("network", Rules, Unconfirmed),
         ("line-Paused", Capacity, Fail),
         ("line-not-clustered", Ha, Fail),
     ];
@@ -119,6 +125,8 @@ fn unsafe_vsphere_clusters_are_never_safe() {
         ("must-not", Capacity, Fail),
         ("local-disk", Storage, Fail),
         ("device", Storage, Fail),
+        ("busy", Cpu, Unconfirmed),
+        ("network", Rules, Unconfirmed),
     ];
     let cases = [
         &["healthy", "two", "fail-rules", "fail-datastore"][..],

@@ -50,3 +50,9 @@ pub(super) fn xapi_hvm(memory: Memory, vcpus: u32) -> Memory {
     let shadow = pages_to_mib((256 * vcpus).saturating_add(mib.saturating_mul(2))).max(1);
     Memory::from_mib(2 + shadow + pages_to_mib(38 * vcpus))
 }
+
+/// What KubeVirt's `GetMemoryOverhead` adds to the pod of a default x86 VM: 220 MiB for processes, 32 MiB for
+/// video, 8 MiB for the I/O thread and for each vCPU, and the page tables.
+pub fn kubevirt(memory: Memory, vcpus: u32) -> Memory {
+    Memory::from_mib(260 + 8 * u64::from(vcpus)).plus(Memory::from_kib(memory.kib().div_ceil(512)))
+}

@@ -9,6 +9,7 @@ use std::fmt::Display;
 use super::Merged;
 use super::identity::is_same_host;
 use super::rows::Rows;
+use crate::cells::cpu_load;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{CheckKind, HostGroup, HostState, Power, VmGroup, VmMemory};
 use crate::report::first_few;
@@ -26,6 +27,7 @@ pub(super) fn apply(merged: &mut Merged, rows: &Rows, inventory: &Inventory) {
         overruled: Vec::new(),
         unresolved: Vec::new(),
         rules: Vec::new(),
+        between_tables: Vec::new(),
     };
     let cluster = &mut merged.cluster;
     for (&at, rows) in &rows.hosts {
@@ -52,6 +54,15 @@ pub(super) fn apply(merged: &mut Merged, rows: &Rows, inventory: &Inventory) {
         conflicts.merge_vm(vm, rows);
         conflicts.compare_placement(vm, rows, &cluster.plan.hosts);
     }
+    if cluster.plan.policy.cpu_load.is_none() {
+        let loads = rows.hosts.iter().filter_map(|(&at, rows)| {
+            let host = &cluster.plan.hosts[at];
+            Some((host, rows.iter().filter_map(|row| row.cpu_load).max()?))
+        });
+        if let Some((load, is_peak)) = cpu_load::total(loads) {
+            cluster.plan.set_cpu_load(load, is_peak);
+        }
+    }
     conflicts.report(merged);
 }
 
@@ -64,6 +75,8 @@ struct Conflicts<'a> {
     unresolved: Vec<String>,
     /// VMs with a rule that only a table has.
     rules: Vec<String>,
+    /// VMs about which two tables disagree.
+    between_tables: Vec<String>,
 }
 
 impl Conflicts<'_> {
@@ -124,6 +137,17 @@ impl Conflicts<'_> {
     }
 
     fn merge_vm(&mut self, vm: &mut VmGroup, rows: &[VmRecord]) {
+        // The tables were merged with each other first.
+        let findings = rows.iter().flat_map(|row| &row.findings);
+        let mut sources: Vec<&str> = findings
+            .filter(|one| one.issue.code == code::DUPLICATE_NAME)
+            .map(|one| &*one.value)
+            .collect();
+        sources.sort_unstable();
+        if !sources.is_empty() {
+            self.between_tables
+                .push(format!("{} ({})", shown(&vm.name), sources.join(", ")));
+        }
         let own = vm.memory.assigned();
         let memory = rows
             .iter()
@@ -245,6 +269,18 @@ impl Conflicts<'_> {
                     check,
                 );
             }
+        }
+        if !self.between_tables.is_empty() {
+            let cause = format!(
+                "The tables have conflicting values for {}.",
+                first_few(&self.between_tables)
+            );
+            merged.warn(
+                code::DUPLICATE_NAME,
+                cause,
+                "Import only the newest table.",
+                Some(CheckKind::Inventory),
+            );
         }
         if !self.rules.is_empty() {
             merged.warn(

@@ -68,6 +68,11 @@ pub(super) fn parse(text: &str) -> Result<Element, Problem> {
         };
         let event = event.map_err(|_| fail("it is not well-formed XML"))?;
         if let Event::Start(start) | Event::Empty(start) = &event {
+            if count > 0 && open.len() == 1 {
+                return Err(fail(
+                    "a second document starts there, and each CIB needs its own file",
+                ));
+            }
             count += 1;
             if count > MAX_ELEMENTS || open.len() > MAX_DEPTH {
                 return Err(fail(&format!(

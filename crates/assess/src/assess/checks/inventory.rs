@@ -1,0 +1,76 @@
+//! The `inventory` check: the plan has all hosts and VMs of the cluster, and its platform.
+
+use super::check::was_read;
+use super::{Check, CheckState, Summary};
+use crate::assess::Answers;
+use crate::base::code;
+use crate::base::words::{counted, vms};
+use crate::model::{CheckKind, ImportNote, NoteResult, Plan};
+use crate::settings::PolicyInForce;
+
+pub(super) fn check(answers: &Answers) -> Check {
+    let hosts = counted(answers.cluster.hosts.len() as u64, "host", "hosts");
+    let vms = vms(answers.cluster.vms.len() as u64);
+    let notes = &answers.findings.notes;
+    let mut check = if was_read(notes, CheckKind::Inventory) {
+        let mut own = notes
+            .iter()
+            .filter(|note| note.check == CheckKind::Inventory);
+        let skipped = if own.any(ImportNote::is_about_stopped_vms) {
+            "no running VM"
+        } else {
+            "nothing"
+        };
+        let finding = format!("The import skipped {skipped}. The plan has {hosts} and {vms}.");
+        Check::new(CheckKind::Inventory, CheckState::Pass, finding)
+    } else {
+        let finding = format!("The plan is assumed to be complete, with {hosts} and {vms}.");
+        Check::new(CheckKind::Inventory, CheckState::Assumed, finding)
+    };
+    if answers.findings.guessed_platform.is_some() {
+        check.state = CheckState::Assumed;
+        check = check.and("The platform is assumed.");
+    }
+    check
+}
+
+/// The plan's notes. Those about stopped VMs take effect if the plan counts such VMs.
+pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
+    let mut notes = plan.import_notes.clone();
+    for note in &mut notes {
+        if note.is_about_stopped_vms() && PolicyInForce::of(plan).count_stopped.value {
+            note.result = NoteResult::Unread;
+        }
+    }
+    notes
+}
+
+pub(super) fn guessed_platform(plan: &Plan) -> Option<&'static str> {
+    let is_guessed = plan.import_notes.iter().any(ImportNote::is_platform_guess);
+    is_guessed.then(|| plan.platform.facts().name)
+}
+
+/// Whether the plan has no VMs although its export is known to be incomplete.
+pub(super) fn lacks_all_vms(answers: &Answers) -> bool {
+    let is_shortfall = |note: &ImportNote| {
+        note.code == Some(code::INCOMPLETE.into()) && note.result != NoteResult::Read
+    };
+    answers.cluster.vms.is_empty() && answers.findings.notes.iter().any(is_shortfall)
+}
+
+/// Names a guessed platform in the headline of a cluster that recovers.
+pub(super) fn qualify(mut summary: Summary, guessed: Option<&str>) -> Summary {
+    if let Some(platform) = guessed.filter(|_| summary.status.recovers()) {
+        for headline in summary
+            .short_headline
+            .iter_mut()
+            .chain([&mut summary.headline])
+        {
+            *headline = format!(
+                "{}, if the platform is {platform}.",
+                headline.trim_end_matches('.')
+            );
+        }
+    }
+    summary
+}

@@ -1,0 +1,53 @@
+//! Stores the hosts' measured CPU load in the plan.
+
+use crate::assemble::selection::Selection;
+use crate::base::problem::{Place, Problem};
+use crate::cells::cpu_load::total;
+use crate::facts::Origin;
+use crate::model::{CheckKind, HostState, NoteResult, Plan};
+use crate::problems::Problems;
+use crate::report::listed;
+use headroom_document::code;
+
+/// The plan must have its VMs. An import that replaces all hosts and VMs also drops an earlier measurement.
+pub(super) fn enter(
+    plan: &mut Plan,
+    selection: &Selection<'_>,
+    replaces_all: bool,
+    problems: &mut Problems,
+) {
+    if replaces_all {
+        plan.policy.cpu_load = None;
+        plan.policy.cpu_load_vcpus = None;
+        plan.policy.cpu_load_is_peak = None;
+    }
+    let hosts = selection.hosts.iter().map(|(row, _)| row);
+    let Some((load, is_peak)) = total(
+        hosts
+            .clone()
+            .filter_map(|row| Some((&row.host, row.cpu_load?))),
+    ) else {
+        return;
+    };
+    plan.set_cpu_load(load, is_peak);
+    let unmeasured =
+        hosts.filter(|row| row.cpu_load.is_none() && row.host.state == HostState::InService);
+    let names: Vec<&str> = unmeasured.map(|row| &*row.host.name).collect();
+    if !names.is_empty() {
+        let cause = format!(
+            "The CPU load of these hosts is missing or unreadable, so the total may be too low: {}.",
+            listed(&names)
+        );
+        let problem = Problem::warning(
+            code::LOST_MEANING,
+            Place::Text,
+            cause,
+            "Fill in the cells and import again.",
+        );
+        problems.push_for(
+            Origin::default(),
+            problem,
+            Some((CheckKind::Cpu, NoteResult::NotExported)),
+        );
+    }
+}

@@ -1,0 +1,62 @@
+//! Reads the measured CPU load of hosts.
+
+use crate::cells::list::Entry;
+use crate::headers::titles::Title;
+use crate::host_evidence::CpuLoad;
+use crate::model::HostGroup;
+use crate::units::Megahertz;
+
+/// The load of a fully used host.
+const FULL: u32 = 1_000_000;
+
+/// Whether a column of a host table has the load.
+pub(crate) fn is_column(title: &Title) -> bool {
+    const KEYS: [&str; 5] = [
+        "cpuusage",
+        "vhostoverallcpuusage",
+        "cpuutilization",
+        "consumedcpu",
+        "peakcpu",
+    ];
+    KEYS.contains(&title.key.trim_matches('%'))
+}
+
+impl CpuLoad {
+    /// Reads a column that [`is_column`] accepts. A number without a unit is not used.
+    pub(crate) fn read(entry: &Entry<'_>, place: usize, host: &HostGroup) -> Option<CpuLoad> {
+        let (title, cell) = (entry.list().header.titles().nth(place)?, entry.cell(place));
+        let number = entry.decimal_in(cell.trim_end_matches(['%', ' ']))?;
+        let capacity = host.clock.times(host.cores.into()).mhz() as f64;
+        let share = match title.unit.as_str() {
+            "mhz" => number / capacity,
+            "ghz" => number * 1000.0 / capacity,
+            _ if title.raw.contains('%')
+                || cell.ends_with('%')
+                || title.key.starts_with("vhost") =>
+            {
+                number / 100.0
+            }
+            _ => return None,
+        };
+        share.is_finite().then(|| CpuLoad {
+            share: libm::round(share * f64::from(FULL)) as u32,
+            is_peak: title.key.contains("peak"),
+        })
+    }
+}
+
+/// The load of some hosts together, and whether all values are peaks. `None` if they have no load.
+pub(crate) fn total<'a>(
+    hosts: impl Iterator<Item = (&'a HostGroup, CpuLoad)>,
+) -> Option<(Megahertz, bool)> {
+    let (mut sum, mut are_peaks) = (0_u64, true);
+    for (host, load) in hosts {
+        let capacity = host
+            .clock
+            .times(u64::from(host.cores) * u64::from(host.count));
+        sum = sum.saturating_add(capacity.mhz().saturating_mul(load.share.into()));
+        are_peaks &= load.is_peak;
+    }
+    let mhz = sum.saturating_add(u64::from(FULL / 2)) / u64::from(FULL);
+    (mhz > 0).then_some((Megahertz::new(mhz), are_peaks))
+}

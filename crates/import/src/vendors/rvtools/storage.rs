@@ -1,0 +1,169 @@
+//! Checks that other hosts reach each VM's configuration file, disks and ISO images.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::access::{Members, Reach, is_connected};
+use super::{DATASTORES, DISKS, DRIVES};
+use crate::base::problem::{Place, Problem};
+use crate::cells::list::{Entry, List};
+use crate::cells::{states, values};
+use crate::facts::{Issue, LOCAL_DISKS};
+use crate::headers::columns::Column;
+use crate::inventory::{Inventory, VmRecord, short_name};
+use crate::model::{CheckKind, NoteResult, StorageKind};
+use crate::vendors::rows;
+use headroom_document::code;
+
+const MOUNTED_ONCE: Issue = Issue {
+    code: code::LOCAL_STORAGE,
+    note: Some((CheckKind::Storage, NoteResult::Failed)),
+    text: (
+        "VM cannot restart until you mount its datastore on another host of the cluster or move its files",
+        "VMs cannot restart until you mount their datastores on another host of the cluster or move their files",
+    ),
+    action: "Export again after the change.",
+};
+
+const PARTLY_MOUNTED: Issue = Issue {
+    code: code::LOST_MEANING,
+    note: None,
+    text: (
+        "VM is on a datastore that only some hosts mount, and can restart only on those",
+        "VMs are on datastores that only some hosts mount, and can restart only on those",
+    ),
+    action: "Mount the datastore on all hosts of the cluster.",
+};
+
+const INACCESSIBLE: Issue = Issue {
+    code: code::LOCAL_STORAGE,
+    note: None,
+    text: (
+        "VM is on an inaccessible datastore",
+        "VMs are on inaccessible datastores",
+    ),
+    action: "Restore access to the datastore, then export again.",
+};
+
+const LOCAL_IMAGE: Issue = Issue {
+    code: code::LOCAL_STORAGE,
+    note: None,
+    text: (
+        "VM has an ISO image attached that other hosts cannot reach",
+        "VMs have an ISO image attached that other hosts cannot reach",
+    ),
+    action: "Disconnect the image.",
+};
+
+const RAW_DISK: Issue = Issue {
+    code: code::LOST_MEANING,
+    note: Some((CheckKind::Storage, NoteResult::NotExported)),
+    text: (
+        "VM has a raw device mapping, and the export does not show which hosts reach its LUN",
+        "VMs have raw device mappings, and the export does not show which hosts reach their LUNs",
+    ),
+    action: "Check that the LUN is presented to all hosts of the cluster.",
+};
+
+/// A row of vDatastore.
+struct Datastore {
+    reach: Reach,
+    is_local: bool,
+    is_vsan: bool,
+    is_accessible: bool,
+}
+
+impl Datastore {
+    fn new(entry: &Entry<'_>) -> Datastore {
+        // "# Hosts" and "Hosts" have the same key.
+        let (counts, names): (Vec<_>, Vec<_>) = entry
+            .texts(Column::HostCount)
+            .partition(|cell| cell.parse::<u32>().is_ok());
+        let hosts: BTreeSet<_> = names
+            .into_iter()
+            .flat_map(values::names)
+            .map(|host| short_name(&host))
+            .collect();
+        Datastore {
+            is_local: hosts.len() == 1 || counts == ["1"],
+            reach: Reach {
+                vcenter: entry.owned(Column::Source),
+                hosts,
+            },
+            is_vsan: entry
+                .field("type")
+                .is_some_and(|kind| kind.eq_ignore_ascii_case("vsan")),
+            is_accessible: entry.field("accessible").map(states::truth) != Some(Ok(false)),
+        }
+    }
+}
+
+/// Restricts each VM to the hosts that mount its datastores, and records which clusters use vSAN.
+pub(super) fn apply(inventory: &mut Inventory, lists: &[List<'_>]) {
+    let mut datastores: BTreeMap<String, Vec<Datastore>> = BTreeMap::new();
+    for entry in rows(lists, DATASTORES) {
+        datastores
+            .entry(entry.owned(Column::Name))
+            .or_default()
+            .push(Datastore::new(&entry));
+    }
+    let members = Members::new(inventory);
+    let mut on_vsan = BTreeSet::new();
+    let mut require = |record: &mut VmRecord, name: &str, [local, once]: [&'static Issue; 2]| {
+        let mut named = datastores.get(name).into_iter().flatten();
+        let Some(datastore) = named.find(|one| one.reach.serves(record)) else {
+            return;
+        };
+        if datastore.is_vsan {
+            on_vsan.insert(record.origin());
+        }
+        if record.vm.host_bound {
+            return;
+        }
+        if !datastore.is_accessible {
+            record.flag(&INACCESSIBLE, name);
+        } else if datastore.is_local {
+            record.flag(local, name);
+        } else {
+            members.require(record, name, &datastore.reach, [once, &PARTLY_MOUNTED]);
+        }
+    };
+    for record in &mut inventory.vms {
+        require(
+            record,
+            &record.datastore.clone(),
+            [&LOCAL_DISKS, &MOUNTED_ONCE],
+        );
+    }
+    let images = rows(lists, DRIVES).filter(is_connected);
+    inventory.edit_vms(rows(lists, DISKS).chain(images), |entry, record| {
+        let issues = if entry.list().format == DRIVES {
+            [&LOCAL_IMAGE; 2]
+        } else {
+            [&LOCAL_DISKS, &MOUNTED_ONCE]
+        };
+        // An image is listed as "ISO [datastore] file".
+        let path = entry
+            .text(Column::Path)
+            .unwrap_or_default()
+            .trim_start_matches("ISO");
+        if let Some(name) = values::datastore(path).filter(|name| *name != record.datastore) {
+            require(record, &name, issues);
+        }
+        if record.vm.highly_available && entry.field("raw").map(states::truth) == Some(Ok(true)) {
+            record.flag(&RAW_DISK, "");
+        }
+    });
+    for origin in on_vsan {
+        inventory.set(origin.clone(), |plan| {
+            plan.storage.kind.get_or_insert(StorageKind::VsanOriginal);
+        });
+        let problem = Problem::warning(
+            code::LOST_MEANING,
+            Place::Field("storage.kind"),
+            "The cluster uses vSAN. The export has no storage policy, so the default is assumed."
+                .to_owned(),
+            "Enter the vSAN architecture and the policy under storage.",
+        );
+        inventory.problems.push_for(origin, problem, None);
+    }
+}

@@ -1,0 +1,209 @@
+//! Comparisons with a real Ceph and a real kube-scheduler, each in its own network and PID namespaces.
+
+use std::io::Write;
+use std::path::Path;
+use std::process::Command;
+
+use headroom::assess::checks::CheckState;
+use headroom::model::{CheckKind, HostGroup, Plan, PlatformId, Protection, StorageKind, VmGroup};
+use headroom::units::Memory;
+use serde_json::{Value, json};
+use test_support::{ROOT, require_tool};
+
+use super::{open, summary};
+
+/// Whether the labs are selected and the tool is installed. They need root, so they never run by default.
+fn can_run(tool: &str) -> bool {
+    if std::env::var_os("HEADROOM_LABS").is_some() {
+        return require_tool(tool);
+    }
+    // The test harness hides what the print macros write in a passing test.
+    writeln!(
+        std::io::stderr(),
+        "Skipped the comparison with `{tool}`. Run `.ci/run --full`."
+    )
+    .unwrap();
+    false
+}
+
+/// Runs a lab in a new folder with these files, and returns what it prints.
+fn run(lab: &str, files: &[(String, String)], arguments: &[String]) -> String {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(lab);
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    for (name, text) in files {
+        std::fs::write(folder.join(name), text).unwrap();
+    }
+    let output = Command::new("timeout")
+        .args("--signal=KILL 900 unshare --net --pid --kill-child --mount-proc bash".split(' '))
+        .arg(format!(
+            "{ROOT}/crates/import/tests/import/collect/labs/{lab}-lab.sh"
+        ))
+        .arg(&folder)
+        .args(arguments)
+        .output()
+        .unwrap();
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    std::fs::remove_dir_all(&folder).unwrap();
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[test]
+fn ceph_accepts_writes_exactly_when_the_storage_check_passes() {
+    if !can_run("ceph-osd") {
+        return;
+    }
+    for (protection, pieces, data) in [
+        (Protection::TwoCopies, 2, 1),
+        (Protection::ThreeCopies, 3, 1),
+        (Protection::FourCopies, 4, 1),
+        (Protection::SingleParity, 3, 2),
+        (Protection::DualParity, 6, 4),
+    ] {
+        let survived: u32 = run(
+            "ceph",
+            &[],
+            &[pieces, data].map(|number| number.to_string()),
+        )
+        .trim()
+        .parse()
+        .unwrap();
+        // The lab has the hosts of one placement group. With seven hosts, the monitors are not the limit.
+        let mut plan = Plan::empty("lab", PlatformId::Proxmox);
+        plan.hosts
+            .push(HostGroup::new("pve", Memory::from_gib(256), 16));
+        plan.hosts[0].count = 7;
+        plan.vms.push(VmGroup::new("db", Memory::from_gib(8), 2));
+        (plan.storage.kind, plan.storage.protection) = (Some(StorageKind::Ceph), Some(protection));
+        for failures in 1..=3 {
+            plan.policy.tolerate = Some(failures);
+            let expected = if failures <= survived {
+                CheckState::Pass
+            } else {
+                CheckState::Fail
+            };
+            assert_eq!(
+                summary(&plan).state(CheckKind::Storage),
+                expected,
+                "{protection:?}, {failures} failures"
+            );
+        }
+    }
+}
+
+/// Memory in MiB, and CPU in millicores.
+type Request = [i64; 2];
+
+fn amounts([mib, millicores]: Request) -> Value {
+    json!({"memory": format!("{mib}Mi"), "cpu": format!("{millicores}m")})
+}
+
+fn container(name: &str, request: Request) -> Value {
+    json!({"name": name, "image": "none", "resources": {"requests": amounts(request)}})
+}
+
+fn pod(name: &str, node: &str, request: Request) -> Value {
+    let spec = json!({"nodeName": node, "containers": [container("main", request)]});
+    json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec})
+}
+
+fn node(name: &str, allocatable: Request) -> Value {
+    let mut status =
+        json!({"capacity": amounts([1 << 20, 64_000]), "allocatable": amounts(allocatable)});
+    status["allocatable"]["pods"] = json!("110");
+    let metadata = json!({"name": name, "labels": {"kubernetes.io/hostname": name}});
+    json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata, "status": status})
+}
+
+/// Two nodes, and the pods that restart if the large one fails. The small one just fits them, or just lacks memory or CPU.
+fn cluster(number: i64) -> [Vec<Value>; 2] {
+    let (large, small) = (format!("large{number}"), format!("small{number}"));
+    let mut other = pod("other", &small, [1000, 500]);
+    let mut sidecar = container("sidecar", [300, 200]);
+    sidecar["restartPolicy"] = json!("Always");
+    let init = container("init", [3000, 100]);
+    let (init, mut needed) = match number / 3 % 4 {
+        0 => (json!([]), [1000, 500]),
+        1 => (json!([init]), [3000, 500]),
+        2 => (json!([sidecar, init]), [3300, 700]),
+        _ => (json!([init, sidecar]), [3000, 700]),
+    };
+    other["spec"]["initContainers"] = init;
+    let (mut before, mut after) = (vec![other], Vec::new());
+    for index in 0..2 + number % 4 {
+        let (name, host) = (
+            format!("vm{index}"),
+            if index == 1 { &small } else { &large },
+        );
+        let (gib, vcpus) = (
+            2 + (number * 7 + index * 5) % 30,
+            1 + (number + index * 3) % 8,
+        );
+        let is_dedicated = (number + index) % 5 == 0;
+        let request = [
+            gib * 1026 + 400 + 8 * vcpus,
+            5 + vcpus * if is_dedicated { 1000 } else { 100 },
+        ];
+        needed = [needed[0] + request[0], needed[1] + request[1]];
+        let cpu = json!({"cores": vcpus, "dedicatedCpuPlacement": is_dedicated});
+        before.push(json!({
+            "apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "metadata": {"name": name},
+            "spec": {"domain": {"cpu": cpu, "memory": {"guest": format!("{gib}Gi")}}},
+            "status": {"phase": "Running", "nodeName": host},
+        }));
+        let mut launcher = pod(&name, host, request);
+        launcher["metadata"]["ownerReferences"] = json!([
+            {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "name": name, "uid": name}
+        ]);
+        before.push(launcher);
+        if *host == large {
+            let mut restarted = pod(&format!("{name}-again"), "", request);
+            restarted["metadata"]["labels"] = json!({"restarted": "yes"});
+            restarted["spec"]["nodeSelector"] = json!({"kubernetes.io/hostname": small});
+            after.push(restarted);
+        }
+    }
+    let spare = [[4, 30], [-1, 30], [4, -1]][number as usize % 3];
+    before.push(node(&large, [1 << 19, 63_000]));
+    before.push(node(&small, [needed[0] + spare[0], needed[1] + spare[1]]));
+    [before, after]
+}
+
+#[test]
+fn kube_scheduler_places_the_pods_exactly_when_the_capacity_check_passes() {
+    const CLUSTERS: usize = 24;
+    if !can_run("kube-scheduler") {
+        return;
+    }
+    let mut files = Vec::new();
+    for number in 0..CLUSTERS {
+        for (stage, items) in ["before", "after"].into_iter().zip(cluster(number as i64)) {
+            let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+            files.push((format!("{number}.{stage}"), list.to_string()));
+        }
+    }
+    let output = run(
+        "kube",
+        &files,
+        &[format!("{ROOT}/docs/collect/kubevirt.sh")],
+    );
+    assert_eq!(output.lines().count(), CLUSTERS);
+    assert_eq!(output.matches(" true ").count(), CLUSTERS / 3);
+    for line in output.lines() {
+        let parts: Vec<&str> = line.split(' ').collect();
+        let expected = if parts[1].parse().unwrap() {
+            CheckState::Pass
+        } else {
+            CheckState::Fail
+        };
+        assert_eq!(
+            summary(&open(parts[2])).state(CheckKind::Capacity),
+            expected,
+            "{line}"
+        );
+    }
+}
