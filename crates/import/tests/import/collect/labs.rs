@@ -18,11 +18,10 @@ fn can_run(tool: &str) -> bool {
         return require_tool(tool);
     }
     // The test harness hides what the print macros write in a passing test.
-    writeln!(
+    let _ = writeln!(
         std::io::stderr(),
         "Skipped the comparison with `{tool}`. Run `.ci/run --full`."
-    )
-    .unwrap();
+    );
     false
 }
 
