@@ -51,10 +51,8 @@ pub struct Plan {
     /// Findings of the import that affect the verdict.
     pub import_notes: Vec<ImportNote>,
     /// What else decides a failover in an imported Pacemaker cluster.
-    #[serde(default)]
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
     /// The version of the platform; `None`: not known, or implied by `platform`.
-    #[serde(default)]
     pub platform_version: Option<PlatformVersion>,
 }
 
@@ -97,6 +95,32 @@ impl Plan {
             pacemaker: None,
             platform_version: None,
         }
+    }
+
+    /// The platform's version. It is ignored if a program has since changed `platform` alone.
+    pub fn effective_version(&self) -> Option<PlatformVersion> {
+        self.platform_version
+            .filter(|version| version.base() == self.platform)
+    }
+
+    /// The key of the version, or else of the platform.
+    pub fn platform_key(&self) -> &'static str {
+        self.effective_version()
+            .map_or(self.platform.facts().key, PlatformVersion::key)
+    }
+
+    /// Selects a platform or a version by its key. Returns false if the key is unknown.
+    pub fn set_platform_key(&mut self, key: &str) -> bool {
+        let version = PlatformVersion::from_key(key);
+        let Some(platform) = version
+            .map(PlatformVersion::base)
+            .or(PlatformId::from_key(key))
+        else {
+            return false;
+        };
+        self.set_platform(platform);
+        self.platform_version = version;
+        true
     }
 
     /// The facts about the plan's platform.

@@ -56,13 +56,10 @@ pub struct FailoverPolicy {
     /// The software that manages a cluster of the platform `kvm-pacemaker`.
     pub manager: Option<ClusterManager>,
     /// The measured CPU load of all hosts together.
-    #[serde(default)]
     pub cpu_load: Option<Megahertz>,
     /// The vCPUs that ran during the measurement; `None`: those that run now.
-    #[serde(default)]
     pub cpu_load_vcpus: Option<u32>,
     /// Whether the load is the peak of a period; `None`: it is a snapshot.
-    #[serde(default)]
     pub cpu_load_is_peak: Option<bool>,
 }
 

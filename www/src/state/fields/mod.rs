@@ -7,9 +7,7 @@
 mod complete;
 
 use headroom::base::sorting::sort_by_key;
-use headroom::model::{
-    HostGroup, PlacementRule, Plan, PlatformId, Pool, Service, VmGroup, VmMemory,
-};
+use headroom::model::{HostGroup, PlacementRule, Plan, Pool, Service, VmGroup, VmMemory};
 use headroom::settings::value::{Kind, NO_YES, Value, Word};
 use headroom::settings::{
     COSTS, HasSettings, NETWORK, OPERATIONS, Origin, POLICY, STORAGE, fields,
@@ -400,6 +398,8 @@ impl Field {
 
 #[cfg(test)]
 mod tests {
+    use headroom::model::PlatformId;
+
     use super::*;
 
     #[test]

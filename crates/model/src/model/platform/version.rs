@@ -1,4 +1,4 @@
-//! Platform versions, and the version of a plan.
+//! Versions that refine a platform.
 
 use std::fmt;
 
@@ -6,7 +6,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::table::versions::{VERSIONS, Version};
 use super::{Platform, PlatformId};
-use crate::model::Plan;
 
 /// A version of a platform that has no [`PlatformId`] of its own.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -88,33 +87,5 @@ impl PlatformId {
             .versions()
             .map(|version| (version.key(), version.facts()));
         std::iter::once((self.facts().key, self.facts())).chain(versions)
-    }
-}
-
-impl Plan {
-    /// The platform's version. It is ignored if a program has since changed `platform` alone.
-    pub fn effective_version(&self) -> Option<PlatformVersion> {
-        self.platform_version
-            .filter(|version| version.base() == self.platform)
-    }
-
-    /// The key of the version, or else of the platform.
-    pub fn platform_key(&self) -> &'static str {
-        self.effective_version()
-            .map_or(self.platform.facts().key, PlatformVersion::key)
-    }
-
-    /// Selects a platform or a version by its key. Returns false if the key is unknown.
-    pub fn set_platform_key(&mut self, key: &str) -> bool {
-        let version = PlatformVersion::from_key(key);
-        let Some(platform) = version
-            .map(PlatformVersion::base)
-            .or(PlatformId::from_key(key))
-        else {
-            return false;
-        };
-        self.set_platform(platform);
-        self.platform_version = version;
-        true
     }
 }

@@ -66,12 +66,12 @@ pub(super) const VSPHERE: Platform = Platform {
         10_000,
         "VMware, vSphere 7 Update 1 scalability: 10,000 VMs (7.0: 6,400)",
     ),
-    licensed_cores: Fact::unverified(
+    licensed_cores: Fact::read(
         LicensedCores {
             each_processor: 16,
             in_all: 72,
         },
-        "redresscompliance.com (2026-06): at least 16 cores per CPU and, since April 2025, 72 per order; other sources disagree",
+        "redresscompliance.com (2026-06): at least 16 cores per CPU and, since April 2025, 72 per order; the 72 are not verified",
     ),
     live_migration: Fact::read(true, "vMotion"),
     stop_rule: VMOTION_STOP,
