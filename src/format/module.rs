@@ -82,7 +82,7 @@ pub fn schema() -> Value {
     taken.subschema_for::<ExportKind>();
     taken.subschema_for::<SizingOptions>();
     taken.subschema_for::<EstimateInput>();
-    taken.subschema_for::<crate::what_if::Change>();
+    taken.subschema_for::<super::what_if::ClusterChange>();
     let mut given = settings.for_serialize().into_generator();
     given.subschema_for::<Part<FailoverCapacity>>();
     given.subschema_for::<Part<Migration>>();

@@ -2,7 +2,7 @@
 
 #![allow(missing_docs)] // docs/what-if.md explains each field.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::export::what_if_script;
 use super::report::{Number, Summary};
@@ -15,13 +15,111 @@ use crate::what_if::{Change, Obstacle, Steps, WhatIf};
 /// The value of the `format` field.
 pub const FORMAT: &str = "headroom-what-if";
 
+/// A change to a cluster; `docs/what-if.md` describes each type.
+#[derive(Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(
+    tag = "type",
+    rename_all = "kebab-case",
+    rename_all_fields = "camelCase",
+    deny_unknown_fields
+)]
+pub(super) enum ClusterChange {
+    AddVms {
+        count: u32,
+        memory_mib: u32,
+        vcpus: u32,
+    },
+    RemoveVm {
+        vm: String,
+    },
+    ResizeVm {
+        vm: String,
+        memory_mib: u32,
+        vcpus: u32,
+    },
+    MoveVm {
+        vm: String,
+        host: String,
+    },
+    AddHosts {
+        count: u32,
+        memory_mib: u32,
+        cores: u32,
+    },
+    ResizeHost {
+        host: String,
+        memory_mib: u32,
+        cores: u32,
+    },
+    Drain {
+        host: String,
+    },
+    Retire {
+        host: String,
+    },
+    Fail {
+        host: String,
+    },
+}
+
+impl ClusterChange {
+    fn into_change(self) -> Change {
+        match self {
+            ClusterChange::AddVms {
+                count,
+                memory_mib,
+                vcpus,
+            } => Change::AddVms {
+                count,
+                memory_mib,
+                vcpus,
+            },
+            ClusterChange::RemoveVm { vm } => Change::RemoveVm { vm },
+            ClusterChange::ResizeVm {
+                vm,
+                memory_mib,
+                vcpus,
+            } => Change::ResizeVm {
+                vm,
+                memory_mib,
+                vcpus,
+            },
+            ClusterChange::MoveVm { vm, host } => Change::MoveVm { vm, host },
+            ClusterChange::AddHosts {
+                count,
+                memory_mib,
+                cores,
+            } => Change::AddHosts {
+                count,
+                memory_mib,
+                cores,
+            },
+            ClusterChange::ResizeHost {
+                host,
+                memory_mib,
+                cores,
+            } => Change::ResizeHost {
+                host,
+                memory_mib,
+                cores,
+            },
+            ClusterChange::Drain { host } => Change::Drain { host },
+            ClusterChange::Retire { host } => Change::Retire { host },
+            ClusterChange::Fail { host } => Change::Fail { host },
+        }
+    }
+}
+
 /// Reads a JSON list of changes.
 ///
 /// # Errors
 ///
 /// Fails on unknown types or fields, and on missing or negative values.
 pub fn changes(json: &str) -> Result<Vec<Change>, Problem> {
-    serde_json::from_str(json.trim_start_matches('\u{feff}')).map_err(|error| {
+    let read = serde_json::from_str::<Vec<ClusterChange>>(json.trim_start_matches('\u{feff}'));
+    let changes = read.map(|all| all.into_iter().map(ClusterChange::into_change).collect());
+    changes.map_err(|error| {
         Problem::error(
             code::INVALID_CHANGE,
             Place::Text,

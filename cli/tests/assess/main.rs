@@ -8,6 +8,7 @@ mod estimate;
 mod layout;
 mod others;
 mod overrides;
+mod platform_behavior;
 mod requirement;
 mod save;
 mod size;

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use super::change::Change;
 use super::names;
 use crate::advice::change::{with_hosts, with_vms};
 use crate::advice::hosts::usual_host;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{Change, HostGroup, HostState, Plan, ProbeVm, VmGroup, VmMemory, fresh_name};
+use crate::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, VmMemory, fresh_name};
 use crate::units::{Memory, shown};
 
 /// How a host leaves the cluster.
@@ -146,12 +147,6 @@ impl Edited {
             Change::Drain { host } => self.depart(host, Departure::Drain)?,
             Change::Retire { host } => self.depart(host, Departure::Retire)?,
             Change::Fail { host } => self.depart(host, Departure::Fail)?,
-            _ => {
-                return Err(invalid(
-                    "This kind of change cannot be checked.".to_owned(),
-                    "Remove it.",
-                ));
-            }
         }
         Ok(())
     }

@@ -3,24 +3,25 @@
 //! Sizes change first. Then hosts fail, and the platform restarts what it can. Then VMs move or are started, and new
 //! ones are created last. Searches only propose placements: the answer comes from assessing the resulting plan.
 
+mod change;
 mod edit;
 mod names;
 mod relocate;
 
 use crate::advice::change::{move_to, placed};
 use crate::advice::judge::current;
-use crate::advice::moves::Moves;
+use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves};
 use crate::assess::checks::{Check, CheckState, Summary};
 use crate::assess::{Answers, Basis, assess_loss};
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, VmIndex};
-pub use crate::model::Change;
 use crate::model::{CheckKind, HostState, Plan};
 use crate::packing::budget;
 use crate::settings::Effort;
 use crate::survival::Verdict;
+pub use change::Change;
 use edit::{Departure, Edited, remove_host, set_state};
 use relocate::{Miss, Proposal};
 
@@ -339,7 +340,7 @@ impl Trial {
             left_behind: self.remaining(Departure::Retire, true),
             steps: proposal
                 .filter(|_| has_steps)
-                .and_then(|proposal| self.steps(proposal.moves)),
+                .and_then(|proposal| self.steps(proposal)),
             during_reboot: None,
             reboot_obstacle: None,
             restarted: Vec::new(),
@@ -376,11 +377,35 @@ impl Trial {
     }
 
     /// New VMs are created on their final hosts, so their moves are no steps.
-    fn steps(&self, mut moves: Moves) -> Option<Steps> {
+    fn steps(&self, proposal: Proposal) -> Option<Steps> {
+        let Proposal {
+            placement,
+            mut moves,
+        } = proposal;
         let cluster = &self.answers.cluster;
         moves
             .steps
             .retain(|step| !self.is_new(cluster.unit(step.unit).vms[0]));
+        // A VM that is down counts as placed if it must share the host of one that runs, but it still needs a start.
+        for (unit, from) in cluster.vms.iter().filter_map(|vm| vm.unit.zip(vm.off)) {
+            let time = MoveTime {
+                way: MoveMethod::Start,
+                total: None,
+                downtime: None,
+            };
+            if !moves
+                .steps
+                .iter()
+                .any(|step| step.unit == unit && step.time.way == time.way)
+            {
+                moves.steps.extend(placement.host_of(unit).map(|to| Move {
+                    unit,
+                    from,
+                    to,
+                    time,
+                }));
+            }
+        }
         moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
         moves.longest_downtime = moves
             .steps
@@ -391,7 +416,7 @@ impl Trial {
         let moves_others = moves
             .steps
             .iter()
-            .any(|step| cluster.unit(step.unit).home.is_some());
+            .any(|step| cluster.unit(step.unit).home == Some(step.from));
         (!moves.steps.is_empty()).then(|| Steps {
             plan: self.start.clone(),
             answers: self.answers.clone(),

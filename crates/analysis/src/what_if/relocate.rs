@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::advice::change::placed;
+use crate::advice::change::move_to;
 use crate::advice::moves::{Advice, Moves, fewest_moves, moves_towards};
 use crate::assess::{Answers, tested_placement};
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Unit, VmIndex};
@@ -32,7 +32,21 @@ pub(super) fn with_provisional_hosts(plan: &Plan, answers: &Answers) -> Plan {
         .max_by_key(|host| rooms.free(*host)[Dimension::Memory]);
     let units = cluster.units.iter().zip(&answers.placement.0);
     let hosts = units.map(|(unit, completed)| unit.now().or(*completed).or(emptiest));
-    placed(plan, cluster, &Placement(hosts.collect()))
+    let mut completed = plan.clone();
+    let mut lists = vec![Vec::new(); plan.vms.len()];
+    let hosts: Vec<Option<HostIndex>> = hosts.collect();
+    for vm in &cluster.vms {
+        let host = vm
+            .home
+            .or(vm.leaves)
+            .or(vm.off)
+            .or(vm.unit.and_then(|unit| hosts[unit]));
+        lists[vm.group].push(host.map(|host| cluster.host_name(host)).unwrap_or_default());
+    }
+    for (group, list) in completed.vms.iter_mut().zip(lists) {
+        move_to(group, &list);
+    }
+    completed
 }
 
 /// Moves only the VMs that are requested to move or that must leave their hosts.

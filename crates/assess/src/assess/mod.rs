@@ -172,7 +172,10 @@ fn answer(
         findings: checks::Findings::new(plan, problems),
     };
     answers.conclude(plan, beside);
-    problems.extend(crate::migration::timeout::warnings(plan, &answers.migration));
+    problems.extend(crate::migration::timeout::warnings(
+        plan,
+        &answers.migration,
+    ));
     answers
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::pacemaker::Imported;
+use super::pacemaker::imported::Imported;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::{host_room, restart_memory, vm_overhead};
 use crate::cluster::{Cluster, HostIndex, PlanRules, Vm};

@@ -87,7 +87,7 @@ pub struct Document {
     pub import_notes: Vec<ImportNote>,
     /// What else decides a failover in an imported Pacemaker cluster.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
-    pub pacemaker: Option<crate::model::pacemaker::Configuration>,
+    pub pacemaker: Option<super::pacemaker::Pacemaker>,
     /// What the cluster must survive, and how demand is counted.
     #[serde(default, skip_serializing_if = "is_default")]
     pub policy: Policy,

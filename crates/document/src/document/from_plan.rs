@@ -238,7 +238,7 @@ impl Serialize for Entry<'_> {
             Entry::Rules(rules) => groups(rules, serializer),
             Entry::ImportNotes(notes) => groups(notes, serializer),
             Entry::Pacemaker(configuration) => {
-                super::pacemaker::to_value(configuration).serialize(serializer)
+                super::pacemaker::Pacemaker::from(configuration.clone()).serialize(serializer)
             }
         }
     }

@@ -44,7 +44,7 @@ pub(super) fn plan(mut document: fields::Document) -> Result<Plan, Problem> {
         .collect();
     let notes = std::mem::take(&mut document.import_notes).into_iter();
     plan.import_notes = notes.map(|note| read(note, ImportNote::plain())).collect();
-    let pacemaker = document.pacemaker.take().map(super::pacemaker::check);
+    let pacemaker = document.pacemaker.take().map(super::pacemaker::read);
     plan.pacemaker = pacemaker.transpose()?.map(Box::new);
     let by_formula = document.policy.vm_overhead.is_some();
     if by_formula && document.policy.vm_overhead_mib.is_some() {

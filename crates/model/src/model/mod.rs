@@ -4,7 +4,6 @@
 //! default is an `Option`, where `None` selects the default.
 
 pub mod bounds;
-mod change;
 mod costs;
 mod cpu_load;
 mod host;
@@ -24,7 +23,6 @@ mod service;
 mod storage;
 mod vm;
 
-pub use change::Change;
 pub use costs::Costs;
 pub use host::{HostGroup, HostState};
 pub use import_note::{CheckKind, ImportNote, NoteResult};

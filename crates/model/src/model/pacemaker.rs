@@ -32,12 +32,6 @@ pub fn add_scores(one: i32, other: i32) -> i32 {
 
 /// The resources, constraints and timers of an imported Pacemaker cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "Pacemaker")
-)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Configuration {
     /// The utilization attribute from which the memory of hosts and VMs was read.
@@ -60,12 +54,6 @@ pub struct Configuration {
 
 /// A Pacemaker node.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "PacemakerNode")
-)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Node {
     /// The name of its host.
@@ -80,12 +68,6 @@ pub struct Node {
 
 /// What a Pacemaker resource is.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "PacemakerResourceKind")
-)]
-#[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum ResourceKind {
     /// A primitive that runs a VM of the plan.
@@ -101,12 +83,6 @@ pub enum ResourceKind {
 
 /// A Pacemaker resource.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "PacemakerResource")
-)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Resource {
     /// Its id. For a VM, the VM's name or id in the plan.
@@ -149,12 +125,6 @@ pub struct Resource {
 
 /// A colocation of two Pacemaker resources.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "PacemakerColocation")
-)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Colocation {
     /// The resource that is placed second.
@@ -173,12 +143,6 @@ pub struct Colocation {
 
 /// A start order of two Pacemaker resources.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "PacemakerOrder")
-)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Order {
     /// The resource that starts first.

@@ -51,7 +51,6 @@ pub struct VmGroup {
     /// Cannot move while it runs, like a container: it is shut down and started on the other host.
     pub restarts_to_move: bool,
     /// The time after which the cluster manager aborts a live migration; `None`: not known.
-    #[serde(default)]
     pub migration_timeout_seconds: Option<u32>,
     /// How it changes its memory while it migrates, and how long it takes to start.
     pub workload: Workload,
@@ -79,7 +78,6 @@ pub struct VmGroup {
     pub ids: Vec<String>,
     /// The only hosts that reach the VM's storage and devices; empty: all. Unlike possible owners, this
     /// is no rule, so a scheduler may not know it.
-    #[serde(default)]
     pub storage_hosts: Vec<String>,
 }
 

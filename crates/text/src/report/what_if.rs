@@ -63,7 +63,7 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
         add(
             "move",
             &moved(steps, |step| {
-                steps.moves_others && cluster.unit(step.unit).home.is_some()
+                steps.moves_others && cluster.unit(step.unit).home == Some(step.from)
             }),
         );
         add(

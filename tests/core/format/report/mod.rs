@@ -167,6 +167,7 @@ fn each_field_is_documented() {
     let calculators = [
         include_str!("../../../../docs/migration.md"),
         include_str!("../../../../docs/sizing.md"),
+        include_str!("../../../../docs/what-if.md"),
     ];
     let pages = calculators.concat() + DOCUMENTATION;
     let mut found = BTreeSet::new();

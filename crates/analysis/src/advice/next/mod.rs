@@ -32,7 +32,7 @@ use std::rc::Rc;
 
 use super::judge::current;
 use crate::base::sorting::sort_by_key;
-use crate::model::Plan;
+use crate::model::{CheckKind, Plan};
 use crate::packing::budget;
 use crate::settings::Effort;
 pub use action::Action;
@@ -108,13 +108,26 @@ impl Next {
             adds_something && helps
         };
         let mut actions: Vec<Rc<Action>> = found.iter().filter(is_worth_it).cloned().collect();
+        let recovers = now.summary.status.recovers();
+        // A fix comes before the same fix with a witness that the verdict does not need.
+        let is_padded = |action: &Action| {
+            !recovers
+                && now.summary.state(CheckKind::Quorum).is_acceptable()
+                && action.purchase().1 == 0
+                && action
+                    .steps
+                    .iter()
+                    .any(|step| matches!(step, Step::Witness { .. }))
+        };
         sort_by_key(&mut actions, |action| {
             let lacks = action.then.lacks.len();
             (
                 action.then.concerns(),
                 Reverse(action.then.reached(asked)),
                 !action.then.improves_on(now),
+                Reverse(recovers.then_some(action.then.summary.status)),
                 action.cost(),
+                is_padded(action),
                 lacks,
                 action.purchase(),
             )

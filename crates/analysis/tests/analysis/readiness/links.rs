@@ -247,7 +247,7 @@ fn a_risk_is_accepted_for_a_reason() {
 #[test]
 fn the_gravest_come_first() {
     let mut plan = super::ports::with("1 lbfo sr-iov");
-    plan.vms[0].host_bound = true;
+    (plan.vms[0].host_bound, plan.vms[0].highly_available) = (true, false);
     let text = advice(&plan, "readiness", Effort::INTERACTIVE).unwrap();
     let table = text.blocks.iter().find_map(|block| match block {
         Block::Table(table) if table.heads[1] == "Severity" => Some(table),

@@ -11,6 +11,7 @@ use crate::base::words::{are, verb};
 use crate::cluster::{Cluster, Dimension, VmIndex};
 use crate::model::CheckKind;
 use crate::packing::bounds::Reason;
+use crate::scheduler::RestartState;
 use crate::survival::{FailingSet, Level, Verdict};
 
 /// Whether a problem reports that the VMs exceed a limit of the platform.
@@ -118,10 +119,52 @@ pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
             if let Some(check) = after_displacement(answers, worst, &clause, &names) {
                 return check.and(evidence(cluster, worst));
             }
+            if is_overcommitted_instead(answers, worst) {
+                let missing = memory_up(missing_memory(worst));
+                return fail(format!(
+                    "If {clause}, all VMs restart, but memory is overcommitted by {missing}."
+                ))
+                .and(format!(
+                    "No host has capacity for {names}, so VMs may slow down."
+                ));
+            }
             format!("If {clause}, {names} cannot restart.")
         }
     };
     fail(finding).and(evidence(cluster, worst))
+}
+
+/// Whether only memory is short, and the platform starts every VM regardless.
+fn is_overcommitted_instead(answers: &Answers, worst: &FailingSet) -> bool {
+    answers.simulator.admits_by_reservation
+        && answers.restart.state == RestartState::Pass
+        && worst.hosts.len() <= answers.target() as usize
+        && worst
+            .shortage
+            .is_some_and(|one| one.dimension == Dimension::Memory)
+        && answers
+            .ground
+            .after(answers.target())
+            .and(Verdict::Survives)
+            == Verdict::Survives
+        && !answers
+            .findings
+            .settled
+            .iter()
+            .any(|check| check.kind == CheckKind::Ha && check.state == CheckState::Fail)
+}
+
+/// What the cluster lacks in total, or else on the best host, in KiB.
+fn missing_memory(worst: &FailingSet) -> i64 {
+    match worst.reason {
+        Some(Reason::Sum {
+            dimension: Dimension::Memory,
+            needed,
+            room,
+            hosts: None,
+        }) if needed > room => needed - room,
+        _ => worst.shortage.map_or(0, |one| one.missing),
+    }
 }
 
 /// The finding if the scheduler starts a VM that does not fit by moving or stopping others. It names a VM that is
@@ -140,7 +183,8 @@ fn after_displacement(
     {
         return None;
     }
-    let no_room = format!("If {clause}, there is no room for {names} unless other VMs make way.");
+    let no_room =
+        format!("If {clause}, there is no capacity for {names} unless other VMs make way.");
     let mut losses = [&predicted].into_iter().chain(&answers.restart.finding);
     Some(match losses.find(|one| !one.stranded.is_empty()) {
         Some(loss) => {

@@ -3,7 +3,7 @@
 use super::words::vm_names;
 use super::{Check, CheckState};
 use crate::cluster::{Cluster, VmIndex};
-use crate::model::{CheckKind, Plan};
+use crate::model::{CheckKind, Plan, Priority};
 
 pub(super) fn check(plan: &Plan, cluster: &Cluster) -> Check {
     let new = |state, finding: &str| Check::new(CheckKind::Ha, state, finding);
@@ -40,6 +40,25 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster) -> Check {
             )
             .and("If the applications fail over by themselves, add them as services.");
         }
+    }
+    let is_stuck = |index: &VmIndex| {
+        let (vm, group) = (&cluster.vms[*index], &plan.vms[cluster.vms[*index].group]);
+        let is_requested = group.highly_available && group.priority != Priority::NoAutoStart;
+        is_requested
+            && !group.restarts()
+            && !plan
+                .services
+                .iter()
+                .any(|service| service.members(group).contains(&vm.member))
+    };
+    let stuck: Vec<VmIndex> = unprotected.iter().copied().filter(is_stuck).collect();
+    if let Some(first) = stuck.first() {
+        let host = cluster.vms[*first]
+            .home
+            .map_or_else(|| "its host".to_owned(), |host| cluster.host_name(host));
+        return new(CheckState::Fail, &format!("If {host} fails, {} cannot restart.", vm_names(cluster, &[*first])))
+            .and(format!("These VMs are marked as highly available, but need their host or its disks: {}.", vm_names(cluster, &stuck)))
+            .and("Move them to shared storage and devices, or set highlyAvailable to false to accept the outage.");
     }
     let (state, enabled) = match plan.policy.ha_enabled {
         Some(_) => (CheckState::Pass, "HA is enabled"),

@@ -7,14 +7,12 @@
 
 use std::cmp::Reverse;
 
-use super::actions::Outcome;
 use super::choices::Choices;
 use super::imported::{Entry, Imported};
 use super::rules::{ColocationSet, colocation_sets};
 use crate::base::Interner;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, Size, VmIndex};
-use crate::model::FailureUnit;
 use crate::model::pacemaker::{INFINITY, ResourceKind};
 use crate::scheduler::layout::Layout;
 
@@ -39,6 +37,8 @@ pub(in crate::scheduler) struct Cib<'a> {
     pub(super) sets: Vec<ColocationSet>,
     /// Whether the plan has rules whose constraints cannot be derived from it.
     pub(in crate::scheduler) is_approximate: bool,
+    /// Hosts that may run a VM although they are not among its possible owners.
+    pub(super) unrestricted: &'a [HostIndex],
     /// For each resource, its amounts while it runs and then those for a restart.
     demands: Vec<i64>,
     attribute_count: usize,
@@ -86,29 +86,6 @@ impl Instances {
             &self.promoted
         } else {
             &self.running
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) struct Colocation {
-    pub(super) dependent: usize,
-    pub(super) primary: usize,
-    pub(super) score: i32,
-    pub(super) by: FailureUnit,
-    pub(super) has_influence: bool,
-    pub(super) is_with_promoted: bool,
-}
-
-impl Colocation {
-    pub(super) fn new(dependent: usize, primary: usize, score: i32) -> Colocation {
-        Colocation {
-            dependent,
-            primary,
-            score,
-            by: FailureUnit::Host,
-            has_influence: true,
-            is_with_promoted: false,
         }
     }
 }
@@ -317,14 +294,21 @@ impl<'a> Cib<'a> {
         }
     }
 
-    /// The same state with a node for each primitive whose present one is not known. `None`: all are known.
+    /// The same state with one reading of what has become unknown since the import. `None`: nothing has.
     pub(super) fn with_chosen_hosts(
         &self,
         layout: &Layout,
         choices: &mut Choices,
     ) -> Option<Cib<'a>> {
-        self.relocated.first()?;
+        // Possible owners that stand for bans admit a new host, and those of an opt-in cluster do not.
+        let new_hosts = &self.imported?.new_hosts;
+        let has_owners =
+            !new_hosts.is_empty() && self.profiles.iter().any(|one| one.allowed.is_some());
+        (has_owners || !self.relocated.is_empty()).then_some(())?;
         let mut chosen = self.clone();
+        if has_owners {
+            chosen.unrestricted = choices.pick(&[&new_hosts[..], &[]])?;
+        }
         for resource in std::mem::take(&mut chosen.relocated) {
             let scores = &self.entry(resource)?.scores;
             let mut hosts: Vec<HostIndex> = layout.hard.open_hosts().collect();
@@ -335,21 +319,25 @@ impl<'a> Cib<'a> {
     }
 
     /// The state of an imported cluster after a transition. `None`: it is unchanged, or not imported.
-    pub(super) fn after(&self, outcome: &Outcome) -> Option<Cib<'a>> {
+    pub(super) fn after(
+        &self,
+        hosts: &[Option<HostIndex>],
+        instances: &[Instances],
+    ) -> Option<Cib<'a>> {
         self.imported?;
         let primitives = (0..self.resources.len()).filter(|at| self.is_primitive(*at));
         let moved: Vec<usize> = primitives
-            .filter(|at| self.home(*at) != outcome.hosts[*at])
+            .filter(|at| self.home(*at) != hosts[*at])
             .collect();
-        if moved.is_empty() && self.instances == outcome.instances {
+        if moved.is_empty() && self.instances == instances {
             return None;
         }
         let mut after = self.clone();
-        after.instances.clone_from(&outcome.instances);
+        after.instances = instances.to_vec();
         for resource in moved {
-            after.profiles[resource].home = outcome.hosts[resource];
+            after.profiles[resource].home = hosts[resource];
         }
-        for (profile, instances) in after.profiles.iter_mut().zip(&outcome.instances) {
+        for (profile, instances) in after.profiles.iter_mut().zip(instances) {
             if !profile
                 .home
                 .is_some_and(|home| instances.running.contains(&home))

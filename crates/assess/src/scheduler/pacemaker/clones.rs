@@ -1,7 +1,7 @@
 //! Assigns and promotes the instances of a clone, at most one on each node.
 
 use super::cib::{Control, Instances};
-use super::colocation::Merge;
+use super::constraint::Merge;
 use super::transition::Transition;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::HostIndex;

@@ -1,65 +1,10 @@
 //! How colocations change node scores. A dependent follows its assigned primaries, and a primary takes the scores
 //! of its dependents into account.
 
-use super::Strategy;
-use super::cib::Colocation;
+use super::constraint::{Colocation, Merge};
+use super::settings::Strategy;
 use super::transition::{MAX_DEPTH, Progress, Transition};
-use crate::model::FailureUnit;
 use crate::model::pacemaker::{INFINITY, add_scores};
-
-/// How the scores of a colocated resource are added.
-#[derive(Clone, Copy)]
-pub(super) struct Merge {
-    /// The weight of the scores, where `INFINITY` stands for 1.
-    factor: i32,
-    by: FailureUnit,
-    follows_primaries: bool,
-    /// Whether scores that would leave no node are rolled back.
-    keeps_a_node: bool,
-    /// Whether no node may lose its eligibility.
-    keeps_all_nodes: bool,
-}
-
-impl Merge {
-    pub(super) const DEPENDENTS: Merge = Merge {
-        factor: INFINITY,
-        by: FailureUnit::Host,
-        follows_primaries: false,
-        keeps_a_node: true,
-        keeps_all_nodes: false,
-    };
-    pub(super) const DEPENDENTS_OF_CLONE: Merge = Merge {
-        keeps_all_nodes: true,
-        ..Merge::DEPENDENTS
-    };
-    pub(super) const PRIMARIES: Merge = Merge {
-        follows_primaries: true,
-        keeps_a_node: false,
-        ..Merge::DEPENDENTS
-    };
-
-    /// The settings for the resource at the other end of a colocation.
-    fn through(self, colocation: Colocation) -> Merge {
-        Merge {
-            factor: self.factor.signum() * colocation.score,
-            by: colocation.by,
-            keeps_a_node: true,
-            ..self
-        }
-    }
-
-    /// A weighted score, which is rounded but never to zero.
-    fn weigh(self, score: i32) -> i32 {
-        let (product, unit) = (
-            i64::from(self.factor) * i64::from(score),
-            i64::from(INFINITY),
-        );
-        match (product + product.signum() * unit / 2) / unit {
-            0 if score != 0 => self.factor.signum(),
-            weight => weight as i32,
-        }
-    }
-}
 
 impl Transition<'_> {
     pub(super) fn add_colocations(&mut self) -> Option<()> {

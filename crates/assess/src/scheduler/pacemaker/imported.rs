@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::cib::Colocation;
+use super::constraint::Colocation;
 use crate::cluster::{Cluster, HostIndex};
 use crate::model::pacemaker::{
     self as stored, CPU_ATTRIBUTE, Configuration, INFINITY, MEMORY_ATTRIBUTES, ResourceKind,
@@ -19,6 +19,8 @@ pub(in crate::scheduler) struct Imported {
     pub(super) capacity: Vec<Vec<i64>>,
     /// For each host, the only hosts that can fence it. Empty: any other host.
     pub(super) fenced_by: Vec<Vec<HostIndex>>,
+    /// The hosts that were added to the plan.
+    pub(super) new_hosts: Vec<HostIndex>,
     pub(super) colocations: Vec<Colocation>,
     pub(super) orders: Vec<Order>,
     /// The VM groups with a rule that no imported constraint stands for.
@@ -121,6 +123,7 @@ impl Imported {
             vms: BTreeMap::new(),
             capacity: vec![Vec::new(); cluster.hosts.len()],
             fenced_by: vec![Vec::new(); cluster.hosts.len()],
+            new_hosts: Vec::new(),
             colocations: Vec::new(),
             orders: Vec::new(),
             with_own_rules: BTreeSet::new(),
@@ -200,6 +203,7 @@ impl Imported {
             let own = nodes.iter().find(|node| node.name == name);
             self.is_approximate |= own.is_none() && has_lost_node;
             let group = &plan.hosts[cluster.host(host).group];
+            self.new_hosts.extend(own.is_none().then_some(host));
             let like = own.or(nodes.first()).unwrap_or(&empty);
             let size = Some((group.memory.kib(), group.cores));
             self.capacity[host] = self.amounts(configuration, &like.utilization, size);

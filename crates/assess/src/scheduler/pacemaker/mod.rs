@@ -9,9 +9,12 @@ mod choices;
 mod cib;
 mod clones;
 mod colocation;
-mod imported;
+mod constraint;
+pub(super) mod imported;
 mod nodes;
+mod outcome;
 mod rules;
+mod settings;
 mod transition;
 
 use super::budget::Budget;
@@ -20,32 +23,13 @@ use super::prediction::Prediction;
 use crate::cluster::HostIndex;
 use choices::Choices;
 pub(super) use cib::Cib;
-pub(super) use imported::Imported;
+pub(super) use settings::{Settings, Strategy};
 use transition::Transition;
 
 /// The most combinations of open choices that are simulated for one failure.
 const MAX_RUNS: usize = 128;
 /// The most transitions that are followed. Without stickiness, each may cause another.
 const MAX_TRANSITIONS: usize = 4;
-
-/// The cluster option `placement-strategy`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Strategy {
-    Default,
-    Balanced,
-    Utilization,
-    Minimal,
-}
-
-/// The strategy, and one reading of what the plan does not specify.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Settings {
-    pub(super) strategy: Strategy,
-    /// One bit for each rule. Without it, a later VM is colocated with an earlier one.
-    pub(super) reversed: u64,
-    /// Whether a VM's preferred hosts have different scores.
-    pub(super) ranks_preferences: bool,
-}
 
 /// The prediction for one failure. If only some outcomes go wrong, it is one of them. `None`: over budget.
 pub(super) fn simulate(
@@ -106,7 +90,7 @@ fn follow<'a>(
         {
             shown = Some(prediction);
         }
-        match before.after(&outcome) {
+        match before.after(&outcome.hosts, &outcome.instances) {
             Some(after) => state = Some(after),
             None => break,
         }

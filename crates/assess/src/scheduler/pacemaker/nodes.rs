@@ -5,7 +5,7 @@
 
 use std::cmp::Ordering;
 
-use super::Strategy;
+use super::settings::Strategy;
 use super::transition::Transition;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::HostIndex;

@@ -1,6 +1,6 @@
 //! Derives colocation constraints from the rules of a plan, which do not specify their direction.
 
-use super::cib::Colocation;
+use super::constraint::Colocation;
 use crate::cluster::{Cluster, VmIndex};
 use crate::model::FailureUnit;
 use crate::model::pacemaker::INFINITY;

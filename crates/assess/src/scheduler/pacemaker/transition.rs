@@ -1,10 +1,10 @@
 //! One run of Pacemaker's scheduler: sort the resources, then assign each to its best node.
 
-use super::actions::Outcome;
 use super::choices::Choices;
-use super::cib::{Cib, Colocation, Control, Profile};
-use super::colocation::Merge;
-use super::{Settings, Strategy};
+use super::cib::{Cib, Control, Profile};
+use super::constraint::{Colocation, Merge};
+use super::outcome::Outcome;
+use super::settings::{Settings, Strategy};
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Claim, HostIndex, Rooms};
 use crate::model::pacemaker::{INFINITY, ResourceKind, add_scores};
@@ -94,7 +94,7 @@ impl<'a> Transition<'a> {
     }
 
     fn is_allowed(&self, profile: &Profile, host: HostIndex) -> bool {
-        if profile.allowed.is_none() {
+        if profile.allowed.is_none() || self.cib.unrestricted.contains(&host) {
             return true;
         }
         let owners = Claim {

@@ -1,20 +1,7 @@
 //! A change to a cluster that can be checked before it is made.
 
-use serde::{Deserialize, Serialize};
-
 /// A change to a cluster. Hosts and VMs are named as in the plan, and memory is in MiB.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "ClusterChange")
-)]
-#[serde(
-    tag = "type",
-    rename_all = "kebab-case",
-    rename_all_fields = "camelCase",
-    deny_unknown_fields
-)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Change {

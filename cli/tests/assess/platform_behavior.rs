@@ -1,0 +1,90 @@
+//! Headlines and advice describe what the platform does, and not the best case.
+
+use serde_json::{Value, json};
+
+use super::support::{self, ask};
+
+fn vm(name: &str, gib: u32, host: &str) -> Value {
+    json!({"name": name, "memoryMib": gib * 1024, "vcpus": 2, "currentHosts": [host]})
+}
+
+/// Hosts of 100 GiB. `db` has this size on h1, and each other host has a VM of 45 GiB.
+fn plan(platform: &str, hosts: u32, gib: u32) -> Value {
+    let others = (2..=hosts).map(|host| vm(&format!("app{host}"), 45, &format!("h{host}")));
+    json!({
+        "format": "headroom-plan", "version": 3, "platform": platform, "policy": {"vmOverheadMib": 0},
+        "hosts": [{"name": "h1", "count": hosts, "memoryMib": 102_400, "cores": 32, "reserveMib": 0}],
+        "vms": Vec::from_iter([vm("db", gib, "h1")].into_iter().chain(others)),
+    })
+}
+
+fn summary(plan: &Value) -> Value {
+    support::json(&ask(&["--json", "-"], &plan.to_string()))["answers"]["summary"].take()
+}
+
+#[test]
+fn a_vm_that_needs_its_host_is_unsafe_or_counted_as_unprotected() {
+    for field in ["hostBound", "localDisks"] {
+        let mut plan = plan("xcp-ng", 3, 8);
+        plan["vms"][0][field] = true.into();
+        assert_eq!(
+            summary(&plan)["headline"],
+            "If h1 fails, db cannot restart."
+        );
+        plan["vms"][0]["highlyAvailable"] = false.into();
+        assert!(
+            summary(&plan)["headline"]
+                .as_str()
+                .unwrap()
+                .contains("only 2 of 3 VMs")
+        );
+    }
+}
+
+#[test]
+fn only_some_platforms_stop_vms_of_a_lower_priority() {
+    for (platform, state) in [
+        ("xcp-ng", "unconfirmed"),
+        ("proxmox-ve", "unconfirmed"),
+        ("hyper-v-2022", "pass"),
+    ] {
+        let mut plan = plan(platform, 3, 70);
+        plan["policy"]["shed"] = "low".into();
+        (plan["vms"][1]["priority"], plan["vms"][2]["priority"]) = ("low".into(), "low".into());
+        let checks = &summary(&plan)["checks"];
+        assert_eq!(
+            [&checks[0]["state"], &checks[1]["state"]],
+            ["pass", state],
+            "{platform}"
+        );
+    }
+}
+
+#[test]
+fn vsphere_overcommits_unless_memory_is_reserved() {
+    let mut plan = plan("vsphere-8", 3, 70);
+    assert_eq!(
+        summary(&plan)["headline"],
+        "If h1 fails, all VMs restart, but memory is overcommitted by 15 GiB."
+    );
+    for vm in plan["vms"].as_array_mut().unwrap() {
+        vm["memoryReservationMib"] = vm["memoryMib"].clone();
+    }
+    assert_eq!(
+        summary(&plan)["headline"],
+        "If h1 fails, db cannot restart."
+    );
+}
+
+#[test]
+fn an_unsafe_cluster_is_not_told_to_power_off_hosts() {
+    for (gib, is_advised) in [(8, true), (70, false)] {
+        let answer = ask(&["--advice", "-"], &plan("xcp-ng", 7, gib).to_string());
+        assert_eq!(
+            answer.output.contains("can be powered off at night"),
+            is_advised,
+            "{}",
+            answer.output
+        );
+    }
+}

@@ -1,0 +1,113 @@
+//! The result of a transition, and the prediction for VMs that follows from it.
+
+use super::cib::{Cib, Instances};
+use crate::cluster::{HostIndex, VmIndex};
+use crate::scheduler::layout::Layout;
+use crate::scheduler::prediction::Prediction;
+
+/// The result of a transition, by resource.
+pub(super) struct Outcome {
+    /// The node of each primitive. `None`: it does not run.
+    pub(super) hosts: Vec<Option<HostIndex>>,
+    pub(super) instances: Vec<Instances>,
+    /// The primitives in the order of their assignment.
+    pub(super) sequence: Vec<usize>,
+    /// Whether each primitive starts, as opposed to staying or migrating live. Empty without an import.
+    pub(super) starts: Vec<bool>,
+}
+
+impl Outcome {
+    pub(super) fn new(cib: &Cib) -> Outcome {
+        Outcome {
+            hosts: vec![None; cib.resources.len()],
+            instances: vec![Instances::default(); cib.instances.len()],
+            sequence: Vec::with_capacity(cib.resources.len()),
+            starts: Vec::new(),
+        }
+    }
+
+    pub(super) fn prediction(
+        &self,
+        layout: &Layout,
+        cib: &Cib,
+        failed: &[HostIndex],
+    ) -> Prediction {
+        let (mut decisions, mut rebooted, mut waits) = (Vec::new(), Vec::new(), Vec::new());
+        for resource in &self.sequence {
+            let Some(vm) = cib.resources[*resource]
+                .vm
+                .filter(|vm| layout.is_managed(*vm))
+            else {
+                continue;
+            };
+            let (home, host) = (layout.host_of(vm), self.hosts[*resource]);
+            if host != home {
+                decisions.push((vm, host));
+            }
+            if let Some(host) = host.filter(|_| self.starts.get(*resource) == Some(&true)) {
+                if home.is_some_and(|home| !failed.contains(&home)) {
+                    rebooted.push((vm, host));
+                }
+                waits.extend(
+                    self.predecessors(cib, *resource)
+                        .into_iter()
+                        .map(|first| (vm, first)),
+                );
+            }
+        }
+        Prediction {
+            is_exact: !self.may_deadlock(cib, failed),
+            rebooted,
+            waits,
+            ..Prediction::new(layout, failed, decisions)
+        }
+    }
+
+    /// Whether a live migration waits for a start, which may in turn wait for the migration to free its node.
+    /// Pacemaker then carries out neither. A mandatory order avoids this by turning the migration into a restart.
+    fn may_deadlock(&self, cib: &Cib, failed: &[HostIndex]) -> bool {
+        let migrates = |resource: usize| {
+            let hosts = cib.home(resource).zip(self.hosts[resource]);
+            hosts.is_some_and(|(home, host)| home != host && !failed.contains(&home))
+                && cib.entry(resource).is_some_and(|entry| entry.can_migrate)
+        };
+        let mut orders = cib.imported.iter().flat_map(|all| &all.orders);
+        orders.any(|order| {
+            (order.is_optional || order.is_asymmetrical)
+                && self.starts[order.first]
+                && migrates(order.then)
+        })
+    }
+
+    /// The VMs whose start a resource waits for, directly or through other kinds of resources.
+    fn predecessors(&self, cib: &Cib, resource: usize) -> Vec<VmIndex> {
+        let (mut vms, mut found, mut next) = (Vec::new(), vec![resource], 0);
+        while let Some(&then) = found.get(next) {
+            next += 1;
+            let orders = cib.imported.iter().flat_map(|all| &all.orders);
+            for order in orders.filter(|order| order.then == then && self.starts[order.first]) {
+                match cib.resources[order.first].vm {
+                    Some(vm) => vms.push(vm),
+                    None if !found.contains(&order.first) => found.push(order.first),
+                    None => {}
+                }
+            }
+        }
+        vms
+    }
+
+    pub(super) fn nodes(&self, cib: &Cib, resource: usize, is_promoted: bool) -> &[HostIndex] {
+        if cib.is_clone(resource) {
+            self.instances[resource].in_role(is_promoted)
+        } else {
+            self.hosts[cib.last_member(resource)].as_slice()
+        }
+    }
+
+    /// Returns whether the resource was running.
+    pub(super) fn stop(&mut self, resource: usize) -> bool {
+        let instances = self.instances.get_mut(resource).map(std::mem::take);
+        self.hosts[resource].take().is_some()
+            || instances.is_some_and(|all| !all.running.is_empty())
+    }
+}

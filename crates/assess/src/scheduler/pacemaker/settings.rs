@@ -1,0 +1,20 @@
+//! The settings of one simulation.
+
+/// The cluster option `placement-strategy`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::scheduler) enum Strategy {
+    Default,
+    Balanced,
+    Utilization,
+    Minimal,
+}
+
+/// The strategy, and one reading of what the plan does not specify.
+#[derive(Debug, Clone, Copy)]
+pub(in crate::scheduler) struct Settings {
+    pub(in crate::scheduler) strategy: Strategy,
+    /// One bit for each rule. Without it, a later VM is colocated with an earlier one.
+    pub(in crate::scheduler) reversed: u64,
+    /// Whether a VM's preferred hosts have different scores.
+    pub(in crate::scheduler) ranks_preferences: bool,
+}
