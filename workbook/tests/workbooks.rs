@@ -252,23 +252,29 @@ fn an_export_with_gaps_is_read() {
         &["web", "4096", "60", "2048"],
     ];
     let other_host: &[&str] = &["esx9", "C", "2600", "2", "16", "32", "524288"];
-    check_export(&workbook(&[
-        ("vInfo", &v_info),
-        ("vCPU", v_cpu),
-        ("vMemory", v_memory),
-        ("vHost", &[V_HOST[0], other_host]),
-    ]));
+    check_export(
+        &workbook(&[
+            ("vInfo", &v_info),
+            ("vCPU", v_cpu),
+            ("vMemory", v_memory),
+            ("vHost", &[V_HOST[0], other_host]),
+        ]),
+        &["vInfo", "vCPU", "vMemory", "vHost"],
+    );
     // One is in the corpus, which the project does not carry.
     if let Ok(corpus) = std::env::var("HEADROOM_CORPUS") {
-        check_export(&std::fs::read(corpus + "/rvtools/kubev2v-example1.xlsx").unwrap());
+        check_export(
+            &std::fs::read(corpus + "/rvtools/kubev2v-example1.xlsx").unwrap(),
+            &["vInfo", "vCPU", "vMemory", "vDisk", "vHost"],
+        );
     }
 }
 
-fn check_export(bytes: &[u8]) {
+fn check_export(bytes: &[u8], expected: &[&str]) {
     let sheets = read(bytes).unwrap();
     let read = sheets.iter().filter(|sheet| !sheet.is_unread);
     let names: Vec<&str> = read.map(|sheet| sheet.name.as_str()).collect();
-    assert_eq!(names, ["vInfo", "vCPU", "vMemory", "vHost"]);
+    assert_eq!(names, expected);
     let file = File {
         name: "a.xlsx".to_owned(),
         content: Content::Sheets(sheets),

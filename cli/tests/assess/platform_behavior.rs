@@ -42,6 +42,16 @@ fn a_vm_that_needs_its_host_is_unsafe_or_counted_as_unprotected() {
 }
 
 #[test]
+fn a_bound_vm_on_a_host_in_maintenance_does_not_fail_the_ha_check() {
+    let mut plan = plan("xcp-ng", 3, 8);
+    let drained = json!({"name": "old", "memoryMib": 102_400, "cores": 32, "state": "maintenance"});
+    plan["hosts"].as_array_mut().unwrap().push(drained);
+    plan["vms"][0] = vm("db", 8, "old");
+    plan["vms"][0]["hostBound"] = true.into();
+    assert_eq!(summary(&plan)["checks"][5]["state"], "assumed");
+}
+
+#[test]
 fn only_some_platforms_stop_vms_of_a_lower_priority() {
     for (platform, state) in [
         ("xcp-ng", "unconfirmed"),

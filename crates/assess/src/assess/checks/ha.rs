@@ -44,7 +44,9 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster) -> Check {
     let is_stuck = |index: &VmIndex| {
         let (vm, group) = (&cluster.vms[*index], &plan.vms[cluster.vms[*index].group]);
         let is_requested = group.highly_available && group.priority != Priority::NoAutoStart;
+        // One whose host is out of service is down already, so no failure affects it.
         is_requested
+            && vm.unit.is_some()
             && !group.restarts()
             && !plan
                 .services
