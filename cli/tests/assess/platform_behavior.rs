@@ -75,7 +75,7 @@ fn vsphere_overcommits_unless_memory_is_reserved() {
     let mut plan = plan("vsphere-8", 3, 70);
     assert_eq!(
         summary(&plan)["headline"],
-        "If h1 fails, all VMs restart, but memory is overcommitted by 15 GiB."
+        "If h1 fails, HA restarts db, but memory is overcommitted by 15 GiB."
     );
     for vm in plan["vms"].as_array_mut().unwrap() {
         vm["memoryReservationMib"] = vm["memoryMib"].clone();

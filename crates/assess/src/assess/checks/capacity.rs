@@ -122,7 +122,7 @@ pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
             if is_overcommitted_instead(answers, worst) {
                 let missing = memory_up(missing_memory(worst));
                 return fail(format!(
-                    "If {clause}, all VMs restart, but memory is overcommitted by {missing}."
+                    "If {clause}, HA restarts {names}, but memory is overcommitted by {missing}."
                 ))
                 .and(format!(
                     "No host has capacity for {names}, so VMs may slow down."
