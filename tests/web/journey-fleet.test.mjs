@@ -5,17 +5,17 @@ import { journey, launchBrowser, openPage, openView, servePage, settled, verdict
 import { workbook } from './workbook.mjs';
 
 const host = (name, cluster) => [name, cluster, 16, 32, 262_144, 'VMware ESXi 8.0.2 build-22380479'];
-const vm = (name, gib, cluster, on, rule = '') => [name, 'poweredOn', 'False', 4, gib * 1024, cluster, on, rule && 'antiAffinity', rule];
+const vm = (name, gib, cluster, on, rule = '') => [name, 'poweredOn', 'False', 4, gib * 1024, cluster, on, rule && 'vmHost', rule];
 
-/** An RVTools export with one cluster for each kind of finding. */
+/** An RVTools export with one cluster for each kind of finding. It does not list the hosts of a VM-to-host rule. */
 const EXPORT = workbook({
   vInfo: [
     ['VM', 'Powerstate', 'Template', 'CPUs', 'Memory', 'Cluster', 'Host', 'Cluster rule(s)', 'Cluster rule name(s)'],
     vm('erp-1', 160, 'Full', 'full-1'),
     vm('erp-2', 160, 'Full', 'full-2'),
     vm('oracle', 32, 'No HA', 'noha-1'),
-    vm('dc-1', 8, 'Rules', 'rules-1', 'separate-dcs'),
-    vm('dc-2', 8, 'Rules', 'rules-2', 'separate-dcs'),
+    vm('dc-1', 8, 'Rules', 'rules-1', 'licensed-hosts'),
+    vm('dc-2', 8, 'Rules', 'rules-2', 'licensed-hosts'),
     vm('build', 16, 'Good', 'good-1'),
     vm('kiosk', 8, 'Branch', 'branch-1'),
   ],

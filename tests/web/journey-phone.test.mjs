@@ -27,7 +27,7 @@ test('on a dark phone without a connection, all sections open and two tabs show 
 
   await importUnsafeCluster(page);
   await settled(page);
-  assert.equal(await verdictOf(page).innerText(), 'Not safe: If esx-01 fails, sql-prod-01 cannot restart.');
+  assert.match(await verdictOf(page).innerText(), /^Not safe: If esx-01 fails, HA restarts sql-prod-01, but memory is overcommitted by \d+ GiB\.$/);
   await assertWhollyVisible(verdictOf(page));
   for (const name of SECTIONS) {
     const entry = page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name, exact: true });
