@@ -8,7 +8,7 @@ use super::goodput;
 use super::precopy::{Migration, Rest};
 use super::quick::{Obstacle, Quick};
 use crate::migration::Detection;
-use crate::model::platform::{LiveFixed, MigrationLoop, Platform, SavedState};
+use crate::model::platform::{LiveFixed, MigrationLoop, MoveTool, Platform, SavedState};
 use crate::model::{Plan, PlatformId, StorageKind, VmGroup};
 use crate::settings::Setting;
 use crate::settings::local_disks::replication_seconds;
@@ -26,6 +26,10 @@ const USUAL_REST: Percent = Percent::new(60);
 /// The range of that part, as factors, for a guest that uses less than half of its memory. It is fitted to idle QEMU
 /// guests, which stay within the downtime limit and are often far below it.
 const SPARSE_REST: [f64; 2] = [0.058, 1.67];
+
+/// How far a guest with a measured dirty rate may exceed libvirt's downtime limit. The model stops such a guest just
+/// below the limit, but three of six benchmarks exceeded it, by up to this time (Jo, Cho, Egger, SoCC 2017).
+const MAX_OVERRUN: Duration = Duration::from_millis(400);
 
 /// Everything about a VM that its times depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -52,6 +56,8 @@ pub struct VmInputs {
     pub dirty_scan: Duration,
     /// The memory that the platform sends, however little is in use.
     pub min_sent: Memory,
+    /// The downtime that the least favorable case adds to `dirty_scan`.
+    pub max_overrun: Duration,
 }
 
 /// Everything about a plan that all migrations have in common.
@@ -92,6 +98,10 @@ impl VmInputs {
             min_sent: facts
                 .min_memory_sent
                 .map_or(Memory::ZERO, |min| assigned.share(min.value)),
+            max_overrun: match facts.move_tool {
+                MoveTool::Libvirt if entered.dirty_rate.is_some() => MAX_OVERRUN,
+                _ => Duration::ZERO,
+            },
             writer: Writer::of(&workload, assigned),
             boot: workload.boot.value,
             restarts: group.restarts(),
@@ -170,7 +180,10 @@ impl VmInputs {
                 ..self.disks
             },
             in_use: in_use.max(self.min_sent).min(self.assigned),
-            dirty_scan: case.time(Unsure::Resume, self.dirty_scan, false),
+            dirty_scan: case.time(Unsure::Resume, self.dirty_scan, false)
+                + self
+                    .max_overrun
+                    .mul_f64((2.0 * case.share(Unsure::Resume) - 1.0).max(0.0)),
             writer: Writer {
                 rate: case.rate(Unsure::DirtyRate, writer.rate, has_rate),
                 working_set: set.min(self.assigned),

@@ -163,7 +163,7 @@ pub static PRIORS: [[Prior; 2]; INPUTS] = [
         "near zero in idle guests, 13 to 93 MB/s in benchmarks (Jo, Cho, Egger, SoCC 2017), 81 MB/s in a Kubernetes worker (KubeVirt VEP 291)",
     ),
     measured(
-        both(Unsure::Rest, "", [0.163, 3.15], [1.0, 1.0]),
+        both(Unsure::Rest, "", [0.1, 3.15], [1.0, 1.0]),
         "fitted to published QEMU and Proxmox VE downtimes; 6 to 167% for guests that use less than half of their memory",
     ),
     // The default is that of a general workload; see `memory_in_use_prior`. An entered value that

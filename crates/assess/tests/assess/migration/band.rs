@@ -143,12 +143,11 @@ fn check_helped(platform: PlatformId) {
     let inputs = VmInputs::of(&plan.vms[0], plan.platform);
     let found = changes(&environment, &inputs);
     // Hyper-V has no downtime limit to raise, and its compression is too slow for faster links to help.
-    let expected = if platform == PlatformId::HyperV2022 {
-        1
+    if platform == PlatformId::HyperV2022 {
+        assert!(matches!(found[..], [Change::SlowerGuest(_)]), "{found:?}");
     } else {
-        2
-    };
-    assert!(found.len() >= expected, "{platform:?}: {found:?}");
+        assert!(found.len() >= 2, "{platform:?}: {found:?}");
+    }
     for way in found {
         let mut changed = plan.clone();
         let network = &mut changed.network;

@@ -216,8 +216,7 @@ fn three_of_five_unseen_times_lie_in_the_default_band() {
     let (totals, _) = by_default(UNSEEN.iter(), usual);
     assert!(totals.share() >= 0.6, "{}", totals.share());
     let (_, downtimes) = by_default(UNSEEN.iter(), without_workload);
-    // The range of a general guest omits the shortest downtimes of idle ones.
-    assert_eq!((downtimes.inside, downtimes.all), (26, 35));
+    assert!(downtimes.share() >= 0.75, "{}", downtimes.share());
 }
 
 /// The totals of these points beside what somebody reads who knows more, and the largest error.
@@ -273,7 +272,7 @@ fn a_guest_that_is_known_to_write_stands_still_for_all_that_is_permitted() {
             downtimes.add(point.what, &band.downtime, point.downtime);
         }
     }
-    assert_eq!((downtimes.all, downtimes.inside), (6, 5));
+    assert_eq!((downtimes.all, downtimes.inside), (6, 6));
     let near = downtimes.errors.iter().filter(|error| **error <= 0.1);
     assert_eq!(near.count(), 3, "{:?}", downtimes.errors);
 }
@@ -299,21 +298,16 @@ fn other_downtimes_are_nearly_as_near_as_hindsight() {
     }
 }
 
-/// The first points are the best documented. All their times are in range, except two very short downtimes.
+/// The first points are the best documented. All their times are in range.
 #[test]
 fn the_best_known_times_lie_in_their_ranges() {
-    let mut shorter = Vec::new();
     for point in &POINTS[..WELL_KNOWN] {
         let Some(known) = &point.known else { continue };
         let (band, mut times) = (bands(&informed(point, known)), Count::default());
         times.add(point.what, &band.total, point.total);
-        match point.downtime {
-            Some(time) if time < band.downtime.low.as_secs_f64() => shorter.push(time),
-            time => times.add(point.what, &band.downtime, time),
-        }
+        times.add(point.what, &band.downtime, point.downtime);
         assert_eq!(times.inside, times.all, "{}", point.what);
     }
-    assert_eq!(shorter, [0.040, 0.013]);
 }
 
 /// A larger VM takes no less time, and stands still for no less, whatever runs in it, and whether somebody has
