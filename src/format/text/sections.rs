@@ -101,7 +101,8 @@ fn moves(page: &mut Outline, text: MovesText) {
 /// Adds the restarts after each failure, the worst first.
 fn restarts(page: &mut Outline, analysis: &Analysis, answers: &Answers) {
     let failures = answers.failures();
-    let evaluate = |unit| failures.of_unit(&unit, analysis.effort());
+    let evaluator = failures.evaluator(analysis.effort());
+    let evaluate = |unit| evaluator(&unit);
     let mut outcomes: Vec<_> = answers.cluster.losses().map(evaluate).enumerate().collect();
     sort_by_key(&mut outcomes, |(position, result)| {
         (std::cmp::Reverse(result.rank), *position)

@@ -262,6 +262,11 @@ fn next_move(
         enough if enough >= excess => (false, enough, *unit),
         less => (true, -less, *unit),
     });
+    // Units of one kind fit on the same hosts, unless CPU types matter.
+    if cluster.host(from).processor.is_none() {
+        let mut kinds = crate::base::Interner::default();
+        units.retain(|unit| kinds.insert(cluster.unit(*unit).kind));
+    }
     units.into_iter().find_map(|unit| {
         let claim = &cluster.kind_of(unit).running;
         let takes = |host: &HostIndex| {

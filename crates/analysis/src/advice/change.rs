@@ -170,6 +170,7 @@ pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
     if count > 0 {
         plan.pin_cpu_load();
         let disks = mean_disks(&plan);
+        plan.vms.reserve_exact(1);
         plan.vms.push(VmGroup {
             count,
             disks,

@@ -135,7 +135,7 @@ pub fn growth(plan: &Plan, effort: Effort) -> Option<Growth> {
 /// [`growth`] without [`Growth::verified`].
 pub(super) fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
     let per_month = plan.growth_per_month?;
-    let failures = validate::check(plan).cluster?.failures;
+    let failures = validate::cluster(plan)?.failures;
     let vms = plan.vm_count();
     let fits = |month: &u32| vms + further_vms(vms, per_month, *month) <= MAX_VMS;
     let most = (0..=MAX_MONTHS).take_while(fits).last()?;

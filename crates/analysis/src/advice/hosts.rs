@@ -82,12 +82,23 @@ pub struct ClassPurchase {
 /// assert!(purchases[0].classes.is_empty() && !purchases[1].classes.is_empty());
 /// ```
 pub fn hosts_to_buy(plan: &Plan, effort: Effort) -> Vec<Purchases> {
-    let Some(now) = crate::validate::check(plan).cluster else {
+    hosts_to_buy_with(plan, effort, &|failures| {
+        for_domains(plan, failures, effort)
+    })
+}
+
+/// The same, where `search` gives the result of [`for_domains`] for a number of failures.
+pub(crate) fn hosts_to_buy_with(
+    plan: &Plan,
+    effort: Effort,
+    search: &dyn Fn(u32) -> Option<ClassSearch>,
+) -> Vec<Purchases> {
+    let Some(now) = crate::validate::cluster(plan) else {
         return hosts_needed(plan, effort);
     };
     let failures = [now.failures, now.failures.saturating_add(1)];
     let all = budget::shared(effort, || {
-        failures.map(|failures| purchases(plan, failures, effort))
+        failures.map(|failures| Some(search(failures)?.finish(plan, effort)))
     });
     all.into_iter().flatten().collect()
 }
@@ -139,7 +150,24 @@ pub(super) fn needed(
 /// errors.
 pub fn purchases(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
     budget::shared(effort, || {
-        let (mut purchases, domains) = for_domains(plan, failures, effort)?;
+        Some(for_domains(plan, failures, effort)?.finish(plan, effort))
+    })
+}
+
+/// The number of hosts of each class, and the fault domains that they are bought for.
+#[derive(Clone)]
+pub(crate) struct ClassSearch {
+    pub(super) purchases: Purchases,
+    domains: Domains,
+}
+
+impl ClassSearch {
+    /// Adds the verdict and the smallest single host.
+    fn finish(self, plan: &Plan, effort: Effort) -> Purchases {
+        let ClassSearch {
+            mut purchases,
+            domains,
+        } = self;
         purchases.outcome = purchases.judge(plan, effort);
         purchases.broken_check = purchases.find_broken_check(plan, effort);
         purchases
@@ -147,19 +175,19 @@ pub fn purchases(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases
             .take_if(|_| purchases.broken_check.is_some());
         if let Some(largest) = purchases.classes.first() {
             let like = &largest.like;
-            purchases.smallest = smallest_host(plan, failures, like, &domains, effort);
+            purchases.smallest = smallest_host(plan, purchases.failures, like, &domains, effort);
         }
-        Some(purchases)
-    })
+        purchases
+    }
 }
 
 /// [`purchases`] without the smallest host, which takes longer than everything else.
 pub(super) fn of_classes(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
-    for_domains(plan, failures, effort).map(|(purchases, _)| purchases)
+    for_domains(plan, failures, effort).map(|found| found.purchases)
 }
 
 /// Purchases as [`of_classes`] gives them, and for which fault domains hosts are bought.
-fn for_domains(plan: &Plan, failures: u32, effort: Effort) -> Option<(Purchases, Domains)> {
+pub(super) fn for_domains(plan: &Plan, failures: u32, effort: Effort) -> Option<ClassSearch> {
     let now = Tried::of(plan, failures, effort)?;
     let mut purchases = Purchases {
         failures,
@@ -175,13 +203,16 @@ fn for_domains(plan: &Plan, failures: u32, effort: Effort) -> Option<(Purchases,
         broken_check: None,
     };
     if side(&purchases.now) == Side::Above {
-        return Some((purchases, Domains::with_new(plan, 0)));
+        return Some(ClassSearch {
+            purchases,
+            domains: Domains::with_new(plan, 0),
+        });
     }
     let all = classes(plan);
     purchases.other_classes = all.len().saturating_sub(MAX_CLASSES);
     let domains = purchases.look_at(&all, plan, plan, effort);
     purchases.in_new_places = purchases.fewer_in_new_places(plan, &domains, effort);
-    Some((purchases, domains))
+    Some(ClassSearch { purchases, domains })
 }
 
 impl Purchases {

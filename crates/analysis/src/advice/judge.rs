@@ -3,11 +3,12 @@
 use super::Tried;
 use super::change::{placed, tolerating, with_vms};
 use crate::assess::checks::{Check, CheckState, Summary, SummaryStatus};
-use crate::assess::{Answers, Assessment, Basis, assess};
+use crate::assess::{Answers, Assessment, Basis, assess_with_restart};
 use crate::cluster::probe_vm;
 use crate::model::Plan;
 use crate::packing::budget;
 use crate::placement::Answer;
+use crate::scheduler::RestartCheck;
 use crate::settings::{Effort, PolicyInForce};
 use crate::survival::Verdict;
 
@@ -91,14 +92,23 @@ pub(crate) fn proposed(plan: &Plan, effort: Effort) -> Option<Answers> {
 /// An assessment with the status that `effort` gives. It searches that long only if a short search leaves the status
 /// open.
 pub(super) fn decide(plan: &Plan, effort: Effort) -> Assessment {
+    decide_with_restart(plan, effort, None)
+}
+
+/// The same, with the restart check of the plan's current placement if it has already run.
+pub(super) fn decide_with_restart(
+    plan: &Plan,
+    effort: Effort,
+    restart: Option<&RestartCheck>,
+) -> Assessment {
     let short = effort.to_decide(plan);
-    let assessment = assess(plan, short);
+    let assessment = assess_with_restart(plan, short, restart);
     let Some(answers) = assessment.answers.as_ref().filter(|_| short != effort) else {
         return assessment;
     };
     let is_provisional = answers.planned == Answer::Undecided && answers.basis != Basis::Given;
     if is_provisional || answers.capacity_in(&answers.levels).0 == Verdict::Undecided {
-        return assess(plan, effort);
+        return assess_with_restart(plan, effort, Some(&answers.restart));
     }
     if !answers.summary().status.recovers() || is_headroom_decided(plan, answers, effort) {
         return assessment;
@@ -109,7 +119,7 @@ pub(super) fn decide(plan: &Plan, effort: Effort) -> Assessment {
         failures: short.failures,
         ..effort
     };
-    assess(plan, for_headroom)
+    assess_with_restart(plan, for_headroom, Some(&answers.restart))
 }
 
 /// Whether it is known if one more VM fits, which distinguishes Safe from Tight.

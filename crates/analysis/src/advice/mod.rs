@@ -39,6 +39,7 @@ pub mod moves;
 pub mod next;
 pub mod off;
 pub mod recommendation;
+pub(crate) mod shared;
 pub mod smallest;
 pub mod start;
 pub mod worth;
@@ -58,7 +59,7 @@ use crate::cluster::{Cluster, Planned};
 use crate::model::Plan;
 use crate::packing::budget;
 use crate::placement::{self, Answer};
-use crate::settings::Effort;
+use crate::settings::{Effort, PolicyInForce};
 use crate::survival::{self, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict};
 use crate::validate;
 use enclose::Side;
@@ -107,8 +108,10 @@ impl Tried {
     }
 
     fn untried(plan: &Plan, failures: u32) -> Option<Tried> {
+        let changed = (PolicyInForce::of(plan).tolerate.value != failures)
+            .then(|| change::tolerating(plan, failures));
         Some(Tried {
-            cluster: validate::check(&change::tolerating(plan, failures)).cluster?,
+            cluster: validate::cluster(changed.as_ref().unwrap_or(plan))?,
             answer: Answer::Undecided,
             domains: Vec::new(),
             sites: Vec::new(),

@@ -95,7 +95,7 @@ pub(crate) fn search(
 ) -> Option<(Off, Option<Obstacle>)> {
     let original = plan;
     let plan = &services::with_rules(plan);
-    let cluster = crate::validate::check(plan).cluster?;
+    let cluster = crate::validate::cluster(plan)?;
     let failures = cluster.failures;
     let ground = QuorumAndStorage::of(&cluster);
     let serving = cluster.hosts_in_service().count() as u32;

@@ -113,7 +113,7 @@ fn with_memory(like: &HostGroup, steps: u32) -> HostGroup {
 
 /// Whether the last host has memory for everything; nothing if the plan has errors.
 fn takes_all(plan: &Plan) -> Option<bool> {
-    let cluster = validate::check(plan).cluster?;
+    let cluster = validate::cluster(plan)?;
     let needs = cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]);

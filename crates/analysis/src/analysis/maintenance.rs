@@ -9,8 +9,8 @@ use crate::assess::Answers;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
 use crate::migration::schedule::bands::{self, Bands};
 use crate::migration::schedule::{
-    HostSchedule, PatchNight, ServiceOutage, drain_each_with, drain_host, service_outages,
-    survives_one_more,
+    HostSchedule, PatchNight, ServiceOutage, drain_each_with, drain_host, explain_waves,
+    parallel_update, service_outages, survives_one_more,
 };
 use crate::model::{FailureUnit, Plan};
 use crate::settings::ranges::Unsure;
@@ -42,9 +42,15 @@ pub struct Maintenance {
 impl Maintenance {
     pub(super) fn new(analysis: &Analysis, answers: &Answers, night: &PatchNight) -> Maintenance {
         let (plan, effort) = (analysis.plan(), analysis.effort());
-        let serial =
-            (night.hosts_at_once > 1).then(|| waves::schedule(plan, answers, Some(1), effort));
         let (cluster, placement) = (&answers.cluster, &answers.placement);
+        let serial = (night.hosts_at_once > 1).then(|| {
+            explain_waves(
+                cluster,
+                placement,
+                waves::schedule(plan, answers, Some(1), effort),
+                effort,
+            )
+        });
         let drains = drain_each_with(
             plan,
             cluster,
@@ -67,7 +73,14 @@ impl Maintenance {
         let ranges = bands::night(plan, cluster, placement, night);
         Maintenance {
             window: WindowFit::new(plan, night, &ranges.total),
-            parallel: waves::parallel(plan, answers, night, effort),
+            parallel: parallel_update(
+                plan,
+                cluster,
+                placement,
+                night,
+                &waves::check(plan, answers, effort),
+                effort,
+            ),
             preparation: waves::preparation(analysis, night),
             ranges,
             main_uncertainty: bands::matters_most(plan, cluster, placement, night),
@@ -104,7 +117,7 @@ impl FullestDrain {
             .hosts_in_service()
             .max_by_key(|host| (memory[*host], Reverse(*host)))
             .filter(|host| memory[*host] > 0)?;
-        let emptied = (host, analysis.patch_night()?.schedule.at_once);
+        let emptied = (host, analysis.unexplained_update()?.schedule.at_once);
         let drain = drain_host(plan, cluster, placement, emptied, analysis.effort());
         let ranges = bands::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
         Some(FullestDrain {

@@ -8,6 +8,7 @@
 
 mod maintenance;
 mod placements;
+mod wave_verdicts;
 mod waves;
 mod worst_failure;
 
@@ -22,11 +23,12 @@ use crate::advice::balance::{self, Balance};
 use crate::advice::growth::Otherwise;
 use crate::advice::headroom::VerifiedHeadroom;
 use crate::advice::judge::{current, worsened};
-use crate::advice::moves::{self, fewest_moves};
+use crate::advice::moves;
 use crate::advice::next::{Action, Step};
 use crate::advice::off::{self, Obstacle, Off};
 use crate::advice::recommendation::Recommendation;
 use crate::advice::recommendation::difference::moves_to;
+use crate::advice::shared::SharedSearches;
 use crate::advice::start::{self, Starts};
 use crate::advice::{self, Frontier, Growth, Next, Purchases, Worth};
 use crate::assess::checks::{CheckState, Summary};
@@ -100,6 +102,8 @@ struct Results {
     restart_headroom: OnceLock<RestartHeadroom>,
     placement_choices: OnceLock<PlacementChoices>,
     worst_failure: OnceLock<crate::assess::FailureResult>,
+    shared: SharedSearches,
+    unexplained_update: OnceLock<PatchNight>,
     patch_night: OnceLock<PatchNight>,
     maintenance: OnceLock<Maintenance>,
     stuck: OnceLock<Option<Stuck>>,
@@ -308,9 +312,10 @@ impl<'a> Analysis<'a> {
         let (answers, effort) = (self.answers()?, self.effort);
         let cluster = &answers.cluster;
         let find = || {
-            // Half of the budget is kept for judging the result.
-            let search = || fewest_moves(cluster, &answers.planned, &answers.migration, effort);
-            let advice = budget::within(budget::remaining() / 2, search);
+            let advice =
+                self.results
+                    .shared
+                    .moves(cluster, &answers.planned, &answers.migration, effort);
             let moves::Advice::Moves(found) = &advice else {
                 return (advice, None);
             };
@@ -378,12 +383,26 @@ impl<'a> Analysis<'a> {
 
     /// The schedule that patches all hosts. Each wave's tolerance passes all checks.
     pub fn patch_night(&self) -> Option<&PatchNight> {
+        let (answers, update) = (self.answers()?, self.unexplained_update()?);
+        let find = || {
+            schedule::explain_waves(
+                &answers.cluster,
+                &answers.placement,
+                update.clone(),
+                self.effort,
+            )
+        };
+        Some(self.cached("patch_night", &self.results.patch_night, find))
+    }
+
+    /// That schedule, without the search for why a wave lacks capacity.
+    fn unexplained_update(&self) -> Option<&PatchNight> {
         let (answers, hosts) = (
             self.answers()?,
             OperationsInForce::of(&self.plan).hosts_at_once.value,
         );
         let find = || waves::schedule(&self.plan, answers, hosts, self.effort);
-        Some(self.cached("patch_night", &self.results.patch_night, find))
+        Some(self.cached("waves", &self.results.unexplained_update, find))
     }
 
     /// The time ranges of that schedule, and the drain of each host.
@@ -463,7 +482,13 @@ impl<'a> Analysis<'a> {
         }
         // Outside the cell's initializer, which the caller's `progress` must not enter again.
         let find = || {
-            advice::next::from_assessment(&self.plan, self.current().clone(), self.effort, progress)
+            advice::next::from_assessment(
+                &self.plan,
+                self.current().clone(),
+                &self.results.shared,
+                self.effort,
+                progress,
+            )
         };
         let found = self.measured("next", budget::limit(self.effort), find);
         cell.get_or_init(|| found).as_ref()
@@ -471,7 +496,12 @@ impl<'a> Analysis<'a> {
 
     /// The hosts to buy, for each number of failures.
     pub fn hosts_to_buy(&self) -> &[Purchases] {
-        let find = || advice::hosts_to_buy(&self.plan, self.effort);
+        let search = |failures| {
+            self.results
+                .shared
+                .purchases(&self.plan, failures, self.effort)
+        };
+        let find = || advice::hosts::hosts_to_buy_with(&self.plan, self.effort, &search);
         self.cached::<Vec<_>>("hosts_to_buy", &self.results.hosts_to_buy, find)
     }
 
@@ -490,7 +520,7 @@ impl<'a> Analysis<'a> {
 
     /// The month in which the cluster is full. `None` also if the plan specifies no growth.
     pub fn growth(&self) -> Option<&Growth> {
-        let find = || advice::growth(&self.plan, self.effort);
+        let find = || self.results.shared.growth(&self.plan, self.effort);
         self.cached("growth", &self.results.growth, find).as_ref()
     }
 

@@ -93,7 +93,7 @@ impl Analysis<'_> {
             for mode in modes {
                 let mut variant = with_preferences(plan, cluster, &all.list);
                 variant.policy.scheduler = Some(*mode);
-                let pinned = validate::check(&variant).cluster?;
+                let pinned = validate::cluster(&variant)?;
                 let found = restart_preferences(&variant, &pinned, placement, effort);
                 all.list.extend(found.list);
                 // They are the same in every mode, and the first search finds them all.

@@ -3,15 +3,14 @@
 use std::time::Duration;
 
 use super::Analysis;
+use super::wave_verdicts::WaveVerdicts;
 use crate::advice::moves::{Advice, MoveMethod, Moves};
-use crate::advice::recommendation::difference::moves_to;
-use crate::advice::recommendation::{Change, Recommendation};
 use crate::assess::Answers;
 use crate::cluster::{HostIndex, Placement};
-use crate::migration::schedule::{PatchNight, WaveConcern, WhyDown, patch_night, rolling_update};
+use crate::migration::schedule::{PatchNight, WaveConcern, WhyDown, rolling_update};
 use crate::model::{CheckKind, Plan};
-use crate::settings::Effort;
 use crate::settings::ranges::Range;
+use crate::settings::{Effort, OperationsInForce};
 
 /// Whether a rolling update fits the plan's maintenance window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -56,51 +55,25 @@ impl WindowFit {
     }
 }
 
-/// The changes that put a cluster into the state of a wave.
-fn wave_changes(
-    plan: &Plan,
-    answers: &Answers,
-    hosts: &[HostIndex],
-    placement: &Placement,
-) -> Vec<Change> {
-    let cluster = &answers.cluster;
-    // A VM that is shut down stays on its host.
-    let hosts_of_units = placement
-        .0
-        .iter()
-        .zip(&answers.placement.0)
-        .map(|(during, before)| during.or(*before));
-    let mut changes = moves_to(plan, cluster, &Placement(hosts_of_units.collect()));
-    changes.extend(hosts.iter().map(|host| Change::PowerOff {
-        host: cluster.host_name(*host),
-    }));
-    changes
-}
-
 /// The function that runs all checks for a wave.
-pub(super) fn check(
-    plan: &Plan,
-    answers: &Answers,
+pub(super) fn check<'a>(
+    plan: &'a Plan,
+    answers: &'a Answers,
     effort: Effort,
 ) -> impl Fn(&[HostIndex], &Placement, u32) -> Option<WaveConcern> {
+    let verdicts = WaveVerdicts::new(plan, answers, effort);
     move |hosts, placement, failures| {
-        let mut changes = wave_changes(plan, answers, hosts, placement);
-        changes.push(Change::Set {
-            key: "policy.tolerate".to_owned(),
-            value: failures.to_string(),
-        });
-        let result = match Recommendation::checked(plan, changes, effort) {
-            Ok(result) => result,
+        let summary = match verdicts.summary(hosts, placement, failures) {
+            Ok(summary) => summary,
             Err(problem) => return Some(WaveConcern::new(problem.cause, false)),
         };
-        let by_placement = result
-            .summary
+        let by_placement = summary
             .concerns()
             .all(|check| check.kind == CheckKind::Restart);
         let before = answers
             .spread_concern()
             .filter(|_| failures == answers.target());
-        let check = result.summary.concerns().next().or(before)?;
+        let check = summary.concerns().next().or(before)?;
         Some(WaveConcern::new(
             check.finding.clone(),
             by_placement && before.is_none(),
@@ -125,34 +98,6 @@ pub(super) fn schedule(
     )
 }
 
-/// A schedule with several hosts in a wave that meets the target throughout, and shuts down no further VM.
-pub(super) fn parallel(
-    plan: &Plan,
-    answers: &Answers,
-    serial: &PatchNight,
-    effort: Effort,
-) -> Option<PatchNight> {
-    if serial.hosts_at_once > 1 || !serial.is_proved() {
-        return None;
-    }
-    let shutdowns = |update: &PatchNight| {
-        update
-            .waves
-            .iter()
-            .map(|wave| wave.down.len())
-            .sum::<usize>()
-    };
-    let mut update = schedule(plan, answers, None, effort);
-    while update.hosts_at_once > 1 {
-        if update.is_proved() && shutdowns(&update) <= shutdowns(serial) {
-            return (update.schedule.total < serial.schedule.total).then_some(update);
-        }
-        let fewer = Some(update.hosts_at_once * 3 / 4).filter(|hosts| *hosts > 1)?;
-        update = schedule(plan, answers, Some(fewer), effort);
-    }
-    None
-}
-
 /// Live migrations after which the update shuts down no VM for lack of capacity.
 pub(super) fn preparation(analysis: &Analysis, update: &PatchNight) -> Option<Moves> {
     let lacks_capacity = |update: &PatchNight| {
@@ -174,10 +119,12 @@ pub(super) fn preparation(analysis: &Analysis, update: &PatchNight) -> Option<Mo
             .steps
             .iter()
             .all(|step| step.time.way == MoveMethod::Live);
-    let prepared = patch_night(
+    let prepared = rolling_update(
         analysis.plan(),
         cluster,
         &moves.leads_to(cluster),
+        OperationsInForce::of(analysis.plan()).hosts_at_once.value,
+        &|_, _, _| None,
         analysis.effort(),
     );
     (is_live && !lacks_capacity(&prepared)).then(|| moves.clone())

@@ -137,12 +137,15 @@ impl Means {
         let (mut boots, mut quick, mut live) = (Mean::default(), Mean::default(), Mean::default());
         let (mut all_quick, mut all_live) = (true, true);
         let (mut bound, mut all) = (0, 0);
-        for group in &plan.vms {
+        let boot_times = super::boot_times::by_boot_time(plan, |group| {
+            Range::of(|case| boot(plan.platform, group, case))
+        });
+        for (group, boot_time) in plan.vms.iter().zip(boot_times) {
             let count = u64::from(group.count);
             if group.power != Power::Running || count == 0 {
                 continue;
             }
-            boots.add(Range::of(|case| boot(plan.platform, group, case)), count);
+            boots.add(boot_time, count);
             all += count;
             if group.is_bound() {
                 bound += count;

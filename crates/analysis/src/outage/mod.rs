@@ -10,6 +10,7 @@
 //! The heartbeat and timeout settings, with their sources, are in the platform table.
 
 pub mod availability;
+mod boot_times;
 pub mod explain;
 mod interruptions;
 pub mod service;

@@ -10,6 +10,7 @@
 
 use std::time::Duration;
 
+use super::boot_times::by_boot_time;
 use super::storm::{self, Boot, NeverStarts, Shared, Started};
 use crate::assess::{Answers, FailureResult, Failures};
 use crate::base::sorting::sort_by_key;
@@ -128,13 +129,13 @@ pub(super) fn losses(
 ) -> Vec<Timeline> {
     let answers = failures.answers;
     let cases = [Case::good(), Case::LIKELY, Case::bad()];
-    let groups = plan.vms.iter();
+    let evaluate = failures.evaluator(effort);
     let restarts = Restarts {
-        alone: groups.map(|group| range(plan, group)).collect(),
+        alone: by_boot_time(plan, |group| range(plan, group)),
         cases: cases.map(|case| (case, shared(plan, answers, &case))),
     };
     failed
-        .map(|failed| timeline(plan, failures, &restarts, failed, effort))
+        .map(|failed| timeline(plan, answers, &restarts, evaluate(&failed), failed))
         .collect()
 }
 
@@ -178,13 +179,12 @@ fn shared(plan: &Plan, answers: &Answers, case: &Case) -> Shared {
 
 fn timeline(
     plan: &Plan,
-    failures: Failures,
+    answers: &Answers,
     restarts: &Restarts,
+    result: FailureResult,
     failed: FailureUnit,
-    effort: Effort,
 ) -> Timeline {
-    let (answers, cluster) = (failures.answers, failures.cluster());
-    let result = failures.of_unit(&failed, effort);
+    let cluster = &answers.cluster;
     let (outcome, predicted) = (&result.expected, result.predicted.clone());
     let detection = detection(plan, cluster, &failed);
     let waits = predicted.as_ref().map_or(&[][..], |one| &one.waits);

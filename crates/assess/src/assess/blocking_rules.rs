@@ -88,10 +88,8 @@ fn look(plan: &Plan, is_possible: impl Fn(&Cluster) -> bool) -> Blame {
     let most = MAX_WORK / (plan.vm_count() as usize).max(1);
     let possible_without = |lifted: &[VmRule]| {
         let mut plan = plan.clone();
-        for rule in lifted {
-            rule.lift(&mut plan);
-        }
-        let cluster = validate::check(&plan).cluster;
+        lift_all(lifted, &mut plan);
+        let cluster = validate::cluster(&plan);
         cluster.is_some_and(|cluster| is_possible(&cluster))
     };
     // Removing these two can also make things worse.
@@ -169,33 +167,37 @@ impl VmRule {
     /// Takes the rule out of a plan.
     #[doc(hidden)]
     pub fn lift(&self, plan: &mut Plan) {
-        if *self == VmRule::VmsPerHost {
-            plan.policy.vms_per_host = None;
+        lift_all(std::slice::from_ref(self), plan);
+    }
+}
+
+/// Takes rules out of a plan, in one pass over its VMs.
+fn lift_all(rules: &[VmRule], plan: &mut Plan) {
+    let rules: Interner<&VmRule> = rules.iter().collect();
+    let has = |rule: VmRule| rules.contains(&rule);
+    if has(VmRule::VmsPerHost) {
+        plan.policy.vms_per_host = None;
+    }
+    let declared = plan.rules.extract_if(.., |rule| match rule.kind {
+        RuleKind::AntiAffinity => has(VmRule::AntiAffinity(rule.name.clone())),
+        RuleKind::Affinity => has(VmRule::Affinity(rule.name.clone())),
+    });
+    let removed: Interner<String> = declared.map(|rule| rule.name).collect();
+    let (unbinds, drops_copies) = (has(VmRule::HostBound), has(VmRule::CopiesOn));
+    for vm in &mut plan.vms {
+        vm.rules.retain(|name| !removed.contains(name));
+        vm.anti_affinity
+            .take_if(|name| has(VmRule::AntiAffinity(name.clone())));
+        vm.affinity
+            .take_if(|name| has(VmRule::Affinity(name.clone())));
+        if has(VmRule::PossibleOwners(vm.usable_hosts().into_owned())) {
+            vm.possible_owners.clear();
+            vm.storage_hosts.clear();
         }
-        let declared = plan.rules.iter().position(|rule| match (self, rule.kind) {
-            (VmRule::AntiAffinity(name), RuleKind::AntiAffinity)
-            | (VmRule::Affinity(name), RuleKind::Affinity) => *name == rule.name,
-            _ => false,
-        });
-        let removed = declared.map(|index| plan.rules.remove(index).name);
-        for vm in &mut plan.vms {
-            vm.rules.retain(|name| Some(name) != removed.as_ref());
-            match self {
-                VmRule::AntiAffinity(name) if vm.anti_affinity.as_ref() == Some(name) => {
-                    vm.anti_affinity = None;
-                }
-                VmRule::Affinity(name) if vm.affinity.as_ref() == Some(name) => vm.affinity = None,
-                VmRule::PossibleOwners(hosts) if *vm.usable_hosts() == **hosts => {
-                    vm.possible_owners.clear();
-                    vm.storage_hosts.clear();
-                }
-                VmRule::HostBound => vm.host_bound = false,
-                VmRule::CopiesOn => {
-                    vm.local_disks = vm.has_only_local_disks();
-                    vm.copies_on.clear();
-                }
-                _ => {}
-            }
+        vm.host_bound &= !unbinds;
+        if drops_copies {
+            vm.local_disks = vm.has_only_local_disks();
+            vm.copies_on.clear();
         }
     }
 }

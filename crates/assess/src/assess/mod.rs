@@ -97,7 +97,17 @@ pub enum Basis {
 
 /// Answers every question about a plan, as far as the effort allows.
 pub fn assess(plan: &Plan, effort: Effort) -> Assessment {
-    assess_by(plan, [effort; 2], &|situation| {
+    assess_with_restart(plan, effort, None)
+}
+
+/// [`assess`] with the restart check of the plan's current placement, if it has already run.
+#[doc(hidden)]
+pub fn assess_with_restart(
+    plan: &Plan,
+    effort: Effort,
+    restart: Option<&RestartCheck>,
+) -> Assessment {
+    assess_by(plan, [effort; 2], restart, &|situation| {
         survival::levels(situation, effort)
     })
 }
@@ -106,7 +116,7 @@ pub fn assess(plan: &Plan, effort: Effort) -> Assessment {
 /// survived. Other results, including headroom, are only quick estimates.
 pub fn assess_loss(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
     let at_once = effort.at_most(Effort::INTERACTIVE);
-    assess_by(plan, [effort, at_once], &|situation| {
+    assess_by(plan, [effort, at_once], None, &|situation| {
         // More hosts than there are cannot fail: then all do.
         let units = situation.cluster.failure_units.len() as u32;
         vec![survival::level(situation, failures.min(units), effort)]
@@ -119,10 +129,6 @@ pub fn assess_loss(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
 /// does in [`assess`], but may be Tight there instead of Safe.
 #[doc(hidden)]
 pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
-    let effort = Effort {
-        counts: false,
-        ..effort.to_decide(plan)
-    };
     let checked = validate::check(plan);
     let answers = checked.cluster.map(|cluster| {
         let is_unplaced = cluster
@@ -148,12 +154,7 @@ pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
             tested,
             &checked.problems,
         );
-        answers.levels = vec![survival::level(
-            &answers.situation(),
-            answers.target(),
-            effort,
-        )];
-        answers.settle_checks(plan, effort);
+        answers.run_checks(plan, effort);
         answers
     });
     Assessment {
@@ -167,11 +168,22 @@ pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
 type Levels<'a> = &'a dyn Fn(&PlacementState) -> Vec<Level>;
 
 /// With the effort for what is survived, and that for all else.
-fn assess_by(plan: &Plan, efforts: [Effort; 2], levels: Levels) -> Assessment {
+fn assess_by(
+    plan: &Plan,
+    efforts: [Effort; 2],
+    restart: Option<&RestartCheck>,
+    levels: Levels,
+) -> Assessment {
     let mut checked = validate::check(plan);
     let problems = &mut checked.problems;
     let answers = budget::within(budget::verdict_limit(efforts[0]), || {
-        Some(answer(plan, checked.cluster?, (efforts, levels), problems))
+        Some(answer(
+            plan,
+            checked.cluster?,
+            (efforts, levels),
+            restart,
+            problems,
+        ))
     });
     Assessment {
         problems: checked.problems,
@@ -184,6 +196,7 @@ fn answer(
     plan: &Plan,
     cluster: Cluster,
     ([effort, beside], levels): ([Effort; 2], Levels),
+    restart: Option<&RestartCheck>,
     problems: &mut Vec<Problem>,
 ) -> Answers {
     let (planned, wrong) = placement::plan_checked(&cluster, cluster.failures, effort);
@@ -209,7 +222,9 @@ fn answer(
     answers.headroom =
         placement::headroom(&answers.cluster, answers.cluster.failures, &planned, beside);
     (answers.levels, answers.planned) = (levels, planned);
-    answers.conclude(plan, passed, beside);
+    let is_proposed = matches!(&answers.planned, Answer::Placed(planned) if planned.placement == answers.placement);
+    let known = restart.filter(|_| answers.basis == Basis::Given).cloned();
+    answers.conclude(plan, known.or(passed.filter(|_| is_proposed)), beside);
     problems.extend(crate::migration::timeout::warnings(
         plan,
         &answers.migration,
@@ -414,6 +429,25 @@ impl Answers {
         }
     }
 
+    fn run_checks(&mut self, plan: &Plan, effort: Effort) {
+        let effort = Effort {
+            counts: false,
+            ..effort.to_decide(plan)
+        };
+        self.levels = vec![survival::level(&self.situation(), self.target(), effort)];
+        self.settle_checks(plan, effort);
+    }
+
+    /// Updates a result of [`assess_checks`] after a change that [`Cluster::relocate`] can follow.
+    #[doc(hidden)]
+    pub fn relocate(&mut self, plan: &Plan, placement: &Placement, effort: Effort) {
+        self.cluster.relocate(plan, placement);
+        self.placement.clone_from(placement);
+        self.ground = QuorumAndStorage::of(&self.cluster);
+        self.findings.relocate(plan, &self.cluster);
+        self.run_checks(plan, effort);
+    }
+
     /// The tested placement, prepared for testing failures.
     pub fn situation(&self) -> PlacementState<'_> {
         let mut situation = PlacementState::new(&self.cluster, &self.placement);
@@ -421,15 +455,13 @@ impl Answers {
         situation
     }
 
-    /// Derives the remaining results. `proposed` is the restart check of the proposed placement, if it has run.
-    fn conclude(&mut self, plan: &Plan, proposed: Option<RestartCheck>, effort: Effort) {
+    /// Derives the remaining results. `restart` is the restart check of the tested placement, if it has run.
+    fn conclude(&mut self, plan: &Plan, restart: Option<RestartCheck>, effort: Effort) {
         let (cluster, placement, levels) = (&self.cluster, &self.placement, &self.levels);
         self.blame_for_loss = blocking_rules::of_restart(plan, cluster, placement, levels, effort);
         self.blame_for_placement = blocking_rules::of_placement(plan, &self.planned, effort);
         self.variants = variants::variants(plan, self, effort);
-        let is_proposed =
-            matches!(&self.planned, Answer::Placed(planned) if planned.placement == self.placement);
-        self.settle_checks_with(plan, proposed.filter(|_| is_proposed), effort);
+        self.settle_checks_with(plan, restart, effort);
         self.migration = restarts::downtimes(plan, self);
     }
 
@@ -448,8 +480,15 @@ impl Answers {
 
     /// The failures that another placement of the same VMs tolerates.
     pub fn tolerated_by(&self, placement: &Placement, effort: Effort) -> Option<u32> {
-        let situation = PlacementState::new(&self.cluster, placement);
-        self.tolerated_in(&survival::levels(&situation, effort))
+        let state = PlacementState::new(&self.cluster, placement);
+        // Only levels that survive matter, and neither samples nor counts can show that.
+        let effort = Effort {
+            samples: false,
+            counts: false,
+            failures: 0,
+            ..effort
+        };
+        self.tolerated_in(&survival::levels(&state, effort))
     }
 
     /// Whether capacity, quorum and storage all survive the failures of a level.
@@ -523,15 +562,29 @@ impl Answers {
         lost: &FailureUnit,
         effort: Effort,
     ) -> FailureOutcome {
-        if lost.name.is_none() {
-            return self.fail_in(placement, &lost.hosts, effort);
-        }
-        // Hosts in maintenance run no VMs, but vote and may serve data.
-        let all = self.cluster.failing_with(lost);
-        let standing = self.ground.may_fail(&[], &all);
+        self.lose_in_state(
+            &PlacementState::new(&self.cluster, placement),
+            placement,
+            lost,
+            effort,
+        )
+    }
+
+    fn lose_in_state(
+        &self,
+        state: &PlacementState,
+        placement: &Placement,
+        lost: &FailureUnit,
+        effort: Effort,
+    ) -> FailureOutcome {
+        let health = match (&lost.name, &lost.hosts[..]) {
+            (None, [host]) => self.ground.may_die(*host),
+            // Hosts in maintenance run no VMs, but vote and may serve data.
+            _ => self.ground.may_fail(&[], &self.cluster.failing_with(lost)),
+        };
         FailureOutcome {
             domain: lost.name.clone(),
-            ..FailureOutcome::of(&self.cluster, placement, &lost.hosts, standing, effort)
+            ..FailureOutcome::in_state(state, placement, &lost.hosts, health, effort)
         }
     }
 }

@@ -3,6 +3,8 @@
 //! Each host failure is simulated, as for all other restart results. A VM that stays down gets no
 //! restart time.
 
+use std::cell::LazyCell;
+
 use super::Answers;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
 use crate::migration::{StaysDown, VmTimes, migration_times};
@@ -75,16 +77,17 @@ pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
     }
     let is_open =
         !are_proved(cluster, &answers.levels) || answers.restart.state == RestartState::Fail;
+    let (state, predict) = (LazyCell::new(|| answers.situation()), failures.predictor());
     for host in cluster.hosts_in_service().filter(|_| is_open) {
-        let mut outcome = FailureOutcome::of(
-            cluster,
+        let mut outcome = FailureOutcome::in_state(
+            &state,
             placement,
             &[host],
             ClusterHealth::FIRM,
             Effort::QUICK,
         );
         if failures.scheduler_matters() {
-            let result = failures.evaluate(outcome);
+            let result = failures.evaluate_with(outcome, &predict);
             outcome = if result.verdict == Verdict::Fails {
                 result.expected
             } else {

@@ -132,5 +132,5 @@ fn hardened(mut plan: Plan, names: &[&str]) -> Option<Cluster> {
             rule.hard = Some(true);
         }
     }
-    validate::check(&plan).cluster
+    validate::cluster(&plan)
 }

@@ -39,7 +39,7 @@ pub struct Variant {
 pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Variant> {
     let failures = answers.cluster.failures.max(1);
     let asked = |count: Count, changed: Plan, given_back: Memory| {
-        let cluster = with_room_to_start(validate::check(&changed).cluster?, given_back);
+        let cluster = with_room_to_start(validate::cluster(&changed)?, given_back);
         let (tolerated, is_refuted) = tolerated(&cluster, &answers.placement, failures, effort);
         Some(match count {
             Count::Within(_) => Variant {

@@ -62,5 +62,10 @@ pub fn range(plan: &Plan, group: &VmGroup) -> Range {
 
 /// How long a VM of this group takes to boot alone, in this case.
 pub fn boot(platform: PlatformId, group: &VmGroup, case: &Case) -> Duration {
-    VmInputs::of(group, platform).in_case(group, case).boot
+    let usual = VmInputs::of(group, platform).boot;
+    case.time(
+        Unsure::BootTime,
+        usual,
+        group.workload.boot_seconds.is_some(),
+    )
 }

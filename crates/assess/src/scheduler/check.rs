@@ -2,6 +2,8 @@
 //!
 //! Bounds and symmetry come first. Only the failures that they leave open are simulated.
 
+use std::cell::LazyCell;
+
 use super::bound::{Bound, sum_of_largest};
 use super::budget::Budget;
 use super::engine::{Engine, Judgment};
@@ -84,9 +86,21 @@ impl Simulator {
         placement: &Placement,
         failed: &[HostIndex],
     ) -> Prediction {
-        let engine = Engine::new(Layout::new(self, cluster, placement, placement));
-        let predicted = engine.predict(failed, &mut Budget::new(self.has_long_budget));
-        predicted.unwrap_or_else(|| guarantee::example(&engine.layout, failed))
+        self.predictor(cluster, placement)(failed)
+    }
+
+    /// [`Simulator::predict`] for many failures of one placement.
+    pub(crate) fn predictor<'a>(
+        &'a self,
+        cluster: &'a Cluster,
+        placement: &'a Placement,
+    ) -> impl Fn(&[HostIndex]) -> Prediction + 'a {
+        let engine =
+            LazyCell::new(move || Engine::new(Layout::new(self, cluster, placement, placement)));
+        move |failed| {
+            let predicted = engine.predict(failed, &mut Budget::new(self.has_long_budget));
+            predicted.unwrap_or_else(|| guarantee::example(&engine.layout, failed))
+        }
     }
 
     /// What the platform does to this placement with all hosts up. `None`: the plan does not show it.

@@ -178,6 +178,7 @@ impl<'a> Layout<'a> {
     }
 
     /// What a VM uses now. One that restarted after an earlier failure keeps what it started with.
+    #[inline(always)]
     pub(super) fn running_demand(&self, index: VmIndex) -> Size {
         let vm = &self.cluster.vms[index];
         let has_moved = |unit| self.placement.host_of(unit) != self.original.host_of(unit);

@@ -5,8 +5,21 @@
 
 use std::cmp::Ordering;
 
+/// Lists up to this length are sorted without an allocation.
+const MAX_INSERTION_SORT: usize = 8;
+
 /// Sorts by a comparison; equals stay in their order.
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+    if items.len() <= MAX_INSERTION_SORT {
+        for end in 1..items.len() {
+            let mut at = end;
+            while at > 0 && compare(&items[at], &items[at - 1]).is_lt() {
+                items.swap(at, at - 1);
+                at -= 1;
+            }
+        }
+        return;
+    }
     let mut order: Vec<usize> = (0..items.len()).collect();
     sort_positions(&mut order, &|one, other| {
         compare(&items[one], &items[other])

@@ -11,13 +11,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::base::code;
-use crate::base::sorting::sort_by;
 use crate::cluster::Placement;
 
 use crate::base::problem::{Place, Problem};
-use crate::cluster::{
-    AfterFailure, Cluster, Dimension, HostIndex, Planned, Size, UnitIndex, VmIndex,
-};
+use crate::cluster::{AfterFailure, Cluster, Dimension, HostIndex, Planned, UnitIndex, VmIndex};
 
 /// A fault that the checker found in a result.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -77,8 +74,8 @@ struct Running {
     unit: UnitIndex,
     vm: VmIndex,
     host: HostIndex,
-    /// What it needs there.
-    demand: Size,
+    /// Whether it needs its demand for a restart there.
+    is_restarted: bool,
     /// Whether it comes there, rather than running there already.
     arrives: bool,
 }
@@ -111,7 +108,7 @@ enum Scope {
 /// ```
 pub fn placement(cluster: &Cluster, placement: &Placement) -> Vec<Violation> {
     let mut violations = Vec::new();
-    let mut running = Vec::new();
+    let mut running = Vec::with_capacity(cluster.vms.len());
     for unit in cluster.unit_indices() {
         match placement.host_of(unit) {
             Some(host) => {
@@ -145,7 +142,7 @@ pub fn planned(cluster: &Cluster, failures: u32, planned: &Planned) -> Vec<Viola
 /// or with what it changes in it without need.
 pub fn completed(cluster: &Cluster, before: &Placement, after: &Placement) -> Vec<Violation> {
     let mut violations = Vec::new();
-    let mut running = Vec::new();
+    let mut running = Vec::with_capacity(cluster.vms.len());
     for unit in cluster.unit_indices() {
         let (had, has) = (before.host_of(unit), after.host_of(unit));
         if had.is_some() && had != has {
@@ -171,7 +168,7 @@ fn push_running(
             unit,
             vm: *vm,
             host,
-            demand: cluster.vms[*vm].claim.demand,
+            is_restarted: false,
             arrives,
         });
     }
@@ -243,14 +240,16 @@ fn running_after(
     for vm in outcome.shed {
         is_shed[*vm] = true;
     }
-    let mut running = Vec::new();
+    let mut running = Vec::with_capacity(cluster.vms.len());
     for unit in cluster.unit_indices() {
         let Some(home) = placement.host_of(unit) else {
             continue;
         };
         let lost = outcome.failed.contains(&home);
         let place = places[unit];
-        check_change(cluster, unit, lost, place, violations);
+        if place.is_some() {
+            check_change(cluster, unit, lost, violations);
+        }
         for vm in &cluster.units[unit].vms {
             let after = if is_shed[*vm] {
                 None
@@ -258,7 +257,7 @@ fn running_after(
                 after_failure(cluster, *vm, home, lost, place)
             };
             let entry = &cluster.vms[*vm];
-            let (host, arrives, demand) = match after {
+            let (host, arrives) = match after {
                 Some(known) => known,
                 None => {
                     let may_stay_down = if is_shed[*vm] {
@@ -276,7 +275,7 @@ fn running_after(
                 unit,
                 vm: *vm,
                 host,
-                demand,
+                is_restarted: lost,
                 arrives,
             });
         }
@@ -284,7 +283,7 @@ fn running_after(
     running
 }
 
-/// Where a VM runs after a failure, whether it comes there, and what it needs; `None`: it stays
+/// Where a VM runs after a failure, and whether it comes there; `None`: it stays
 /// down.
 fn after_failure(
     cluster: &Cluster,
@@ -292,25 +291,19 @@ fn after_failure(
     home: HostIndex,
     lost: bool,
     place: Option<HostIndex>,
-) -> Option<(HostIndex, bool, Size)> {
+) -> Option<(HostIndex, bool)> {
     let vm = &cluster.vms[vm];
     match (lost, place) {
         (true, place) => place
             .filter(|_| vm.restarts || vm.restarts_if_room)
-            .map(|host| (host, true, vm.to_restart)),
-        (false, Some(host)) => Some((host, true, vm.claim.demand)),
-        (false, None) => Some((home, false, vm.claim.demand)),
+            .map(|host| (host, true)),
+        (false, Some(host)) => Some((host, true)),
+        (false, None) => Some((home, false)),
     }
 }
 
 /// Whether a unit is moved that may not be, or restarted although nothing of it restarts.
-fn check_change(
-    cluster: &Cluster,
-    unit: UnitIndex,
-    lost: bool,
-    place: Option<HostIndex>,
-    violations: &mut Vec<Violation>,
-) {
+fn check_change(cluster: &Cluster, unit: UnitIndex, lost: bool, violations: &mut Vec<Violation>) {
     let vms = &cluster.units[unit].vms;
     let restarts = vms.iter().any(|vm| {
         let vm = &cluster.vms[*vm];
@@ -321,7 +314,7 @@ fn check_change(
     } else {
         !may_move(cluster, vms)
     };
-    if place.is_some() && wrong {
+    if wrong {
         violations.push(Violation::Moved(unit));
     }
 }
@@ -433,7 +426,13 @@ fn check_state(
         {
             violations.push(Violation::Forbidden(one.unit, one.host));
         }
-        for (sum, need) in used[at].iter_mut().zip(one.demand.0) {
+        let vm = &cluster.vms[one.vm];
+        let demand = if one.is_restarted {
+            &vm.to_restart
+        } else {
+            &vm.claim.demand
+        };
+        for (sum, need) in used[at].iter_mut().zip(demand.0) {
             *sum += i128::from(need);
         }
         let groups = &cluster.vms[one.vm].claim.exclusions;
@@ -471,7 +470,7 @@ fn check_groups(
     scope: Scope,
     violations: &mut Vec<Violation>,
 ) {
-    sort_by(&mut members, Ord::cmp);
+    members.sort_unstable();
     for same in members.chunk_by(|one, other| (one.0, one.1) == (other.0, other.1)) {
         let counts = scope == Scope::All || same.iter().any(|(_, _, arrives)| *arrives);
         if same.len() > 1 && counts {

@@ -4,18 +4,19 @@ use std::collections::BTreeMap;
 
 use super::exclusion::places;
 use super::failure_units::failure_units;
+use super::group_names::GroupNames;
 use super::probe::probe_vm;
 use super::soft_affinity::soft_affinity;
 use super::staying::processors;
 use super::voters::{Voters, voters};
 use super::{
     Apart, Cluster, Dimension, ExclusionGroup, Host, HostIndex, HostSet, Kind, KindIndex,
-    PlanRules, Size, Unit, UnitIndex, Vm, VmIndex,
+    Placement, PlanRules, Size, Unit, UnitIndex, Vm, VmIndex,
 };
 use crate::base::Interner;
 use crate::cluster::sizing::{UNLIMITED, counts, host_capacity, most_vcpus, restart_demand};
 use crate::model::{
-    FailureUnit, HostState, Plan, Power, Priority, RuleKind, Shed, VmGroup, member_name,
+    FailureUnit, HostState, Plan, Power, Priority, ProbeVm, RuleKind, Shed, VmGroup, member_name,
 };
 use crate::settings::PolicyInForce;
 
@@ -33,10 +34,11 @@ fn host_names(plan: &Plan) -> Interner<String> {
 
 impl Cluster {
     /// Expands a plan that validation has found to be in range.
-    pub(crate) fn build(plan: &Plan, policy: &PolicyInForce) -> Cluster {
+    pub(crate) fn build(plan: &Plan, policy: &PolicyInForce, rules: &PlanRules) -> Cluster {
         let hosts = expand_hosts(plan, policy);
         let taken_everywhere = hosts.iter().map(|host| host.most_vcpus).min();
-        let rules = PlanRules::of(plan);
+        let probe = probe_vm(plan, policy);
+        let vms = plan.vm_count() as usize;
         let mut builder = Builder {
             host_affinity: rules.merged_affinity(FailureUnit::Host),
             place_affinity: rules.merged_place_affinity(),
@@ -46,8 +48,8 @@ impl Cluster {
             names: host_names(plan),
             cluster: Cluster {
                 hosts,
-                vms: Vec::new(),
-                units: Vec::new(),
+                vms: Vec::with_capacity(vms),
+                units: Vec::with_capacity(vms),
                 kinds: Vec::new(),
                 allowed_sets: Vec::new(),
                 exclusion_groups: Vec::new(),
@@ -66,14 +68,14 @@ impl Cluster {
                 apart: Vec::new(),
                 nothing: KindIndex(0),
                 moved_as: Vec::new(),
-                limits: super::limits::Limits::new(plan, policy),
+                limits: super::limits::Limits::new(plan, policy, probe),
                 hidden_domain: plan.hidden_domain().to_owned(),
-                host_groups: plan
-                    .hosts
-                    .iter()
-                    .map(|g| (g.name.clone(), g.count))
-                    .collect(),
-                vm_groups: plan.vms.iter().map(|g| (g.name.clone(), g.count)).collect(),
+                host_groups: GroupNames::new(
+                    plan.hosts.iter().map(|one| (one.name.as_str(), one.count)),
+                ),
+                vm_groups: GroupNames::new(
+                    plan.vms.iter().map(|one| (one.name.as_str(), one.count)),
+                ),
             },
             kinds: Interner::default(),
             allowed: Interner::default(),
@@ -84,7 +86,7 @@ impl Cluster {
         builder.anchors = builder.find_anchors();
         builder.number_hard_exclusions();
         builder.add_vms();
-        builder.add_probe();
+        builder.add_probe(probe);
         builder.add_nothing();
         builder.add_moved();
         let mut cluster = builder.cluster;
@@ -99,7 +101,7 @@ impl Cluster {
             by: rule.by,
         });
         cluster.exclusion_groups = groups.collect();
-        cluster.soft_affinity = soft_affinity(&builder.rules, &cluster.vms);
+        cluster.soft_affinity = soft_affinity(rules, &cluster.vms);
         cluster.dimensions = limited_dimensions(&cluster);
         cluster
     }
@@ -107,12 +109,44 @@ impl Cluster {
     /// The cluster of a plan without errors, if these were what fails as one. Every host and every VM has
     /// the number that it has in the cluster of the plan.
     pub fn failing_by(plan: &Plan, unit: FailureUnit) -> Cluster {
-        Cluster::build(plan, &failing_together(plan, unit))
+        Cluster::build(plan, &failing_together(plan, unit), &PlanRules::of(plan))
+    }
+
+    /// Follows a plan in which only host states, the target and the hosts of VMs have changed.
+    ///
+    /// `placement` must give each unit its host in the plan, which is in service. Kinds and units stay as they are, so
+    /// no VM may have moved whose allowed hosts depend on where it runs.
+    #[doc(hidden)]
+    pub fn relocate(&mut self, plan: &Plan, placement: &Placement) {
+        let policy = &PolicyInForce::of(plan);
+        self.hosts = expand_hosts(plan, policy);
+        self.failures = policy.tolerate.value;
+        self.failure_units = failure_units(plan, policy);
+        self.voters = voters(plan, policy);
+        self.storage = super::storage::storage(plan, policy);
+        self.dimensions = limited_dimensions(self);
+        for (unit, host) in self.units.iter_mut().zip(&placement.0) {
+            (unit.home, unit.leaves, unit.off) = (*host, None, None);
+        }
+        for vm in &mut self.vms {
+            [vm.home, vm.leaves, vm.off] = match vm.unit {
+                Some(unit) => [placement.host_of(unit), None, None],
+                None => by_state(plan, &self.hosts, vm.now()),
+            };
+        }
     }
 
     /// The voters of a valid plan's cluster, for the given failure unit.
     pub fn voters_failing_by(plan: &Plan, unit: FailureUnit) -> Voters {
         voters(plan, &failing_together(plan, unit))
+    }
+}
+
+fn by_state(plan: &Plan, hosts: &[Host], host: Option<HostIndex>) -> [Option<HostIndex>; 3] {
+    match host.map(|host| plan.hosts[hosts[host.position()].group].state) {
+        Some(HostState::InService) | None => [host, None, None],
+        Some(HostState::Maintenance) => [None, host, None],
+        Some(HostState::Offline) => [None, None, host],
     }
 }
 
@@ -174,7 +208,7 @@ pub(super) struct Builder<'a> {
     pub(super) cluster: Cluster,
     pub(super) kinds: Interner<Kind>,
     pub(super) allowed: Interner<HostSet>,
-    pub(super) rules: PlanRules<'a>,
+    pub(super) rules: &'a PlanRules<'a>,
     /// For each VM group, the merged hard rule that keeps it on one host with others.
     host_affinity: Vec<Option<usize>>,
     /// For each VM group, the merged hard rule that keeps it in one fault domain or site with others.
@@ -288,8 +322,7 @@ impl Builder<'_> {
     }
 
     /// The kind of VM that headroom is counted in.
-    fn add_probe(&mut self) {
-        let probe = probe_vm(self.plan, self.policy);
+    fn add_probe(&mut self, probe: ProbeVm) {
         let vm = VmGroup::new("", probe.memory, probe.vcpus);
         let kind = self.kind_of(&vm, None);
         self.cluster.probe = self.kind_index(&kind);
@@ -400,13 +433,7 @@ impl Builder<'_> {
 
     /// A host as one in service, as one in maintenance, and as one that is off.
     pub(super) fn by_state(&self, host: Option<HostIndex>) -> [Option<HostIndex>; 3] {
-        let state = host.map(|host| self.plan.hosts[self.cluster.host(host).group].state);
-        let states = [
-            HostState::InService,
-            HostState::Maintenance,
-            HostState::Offline,
-        ];
-        states.map(|one| host.filter(|_| state == Some(one)))
+        by_state(self.plan, &self.cluster.hosts, host)
     }
 
     /// Whether a VM without a home can run nowhere now: every host that its rules leave it is out of

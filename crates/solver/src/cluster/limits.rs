@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::probe::probe_vm;
 use super::sizing::counts;
 use super::{Cluster, FailureUnit};
 use crate::base::sorting::sort_by_key;
@@ -75,7 +74,7 @@ pub(super) struct Limits {
 }
 
 impl Limits {
-    pub(super) fn new(plan: &Plan, policy: &PolicyInForce) -> Limits {
+    pub(super) fn new(plan: &Plan, policy: &PolicyInForce, probe: ProbeVm) -> Limits {
         let counted = plan.vms.iter().filter(|group| counts(policy, group));
         let letters = plan.platform_facts().drive_letters.value;
         let running = plan.platform.sizes().running_vcpus.value;
@@ -94,7 +93,7 @@ impl Limits {
                 };
                 size_limit(plan.platform, memory, vm.vcpus)
             }),
-            probe: probe_vm(plan, policy),
+            probe,
             vcpus: plan.vms.iter().map(|vm| vm.vcpus).collect(),
             host_vcpus: host_vcpus.collect(),
         }

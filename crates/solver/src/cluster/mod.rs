@@ -13,6 +13,7 @@ pub(crate) mod build;
 mod divided;
 mod exclusion;
 mod failure_units;
+mod group_names;
 mod host_set;
 mod index;
 mod kinds;
@@ -48,7 +49,6 @@ pub use storage::{Holder, Storage};
 pub(crate) use voters::uses_votequorum;
 pub use voters::{Ballot, Stands, Voters, VotingUnit};
 
-use crate::model::member_name;
 pub use crate::model::{AfterFailure, FailureOrder, Priority};
 
 /// A checked plan in integers.
@@ -100,10 +100,10 @@ pub struct Cluster {
     /// one where they need more to restart.
     pub(crate) moved_as: Vec<KindIndex>,
     limits: limits::Limits,
-    host_groups: Vec<(String, u32)>,
+    host_groups: group_names::GroupNames,
     /// The suffix that host labels omit.
     hidden_domain: String,
-    vm_groups: Vec<(String, u32)>,
+    vm_groups: group_names::GroupNames,
 }
 
 /// Units that must share a host and do not.
@@ -296,8 +296,7 @@ impl Cluster {
     /// The host's name.
     pub fn host_name(&self, host: HostIndex) -> String {
         let host = &self.hosts[host];
-        let (name, count) = &self.host_groups[host.group];
-        member_name(name, *count, host.member)
+        self.host_groups.member(host.group, host.member)
     }
 
     /// The host's name for sentences, tables and charts. See [`crate::model::HostLabels`].
@@ -311,8 +310,7 @@ impl Cluster {
     /// The VM's name.
     pub fn vm_name(&self, vm: VmIndex) -> String {
         let vm = &self.vms[vm];
-        let (name, count) = &self.vm_groups[vm.group];
-        member_name(name, *count, vm.member)
+        self.vm_groups.member(vm.group, vm.member)
     }
 
     /// The names of a unit's VMs, joined by `+`.
@@ -360,6 +358,7 @@ impl Cluster {
     }
 
     /// The kind of a unit.
+    #[inline]
     pub fn kind_of(&self, unit: UnitIndex) -> &Kind {
         self.kind(self.unit(unit).kind)
     }

@@ -15,6 +15,7 @@ impl Placement {
     }
 
     /// Where a unit runs.
+    #[inline]
     pub fn host_of(&self, unit: UnitIndex) -> Option<HostIndex> {
         self.0.get(unit.position()).copied().flatten()
     }

@@ -102,6 +102,23 @@ impl<'a> Rooms<'a> {
         rooms
     }
 
+    /// The same load on a copy of the cluster in which these hosts are empty and out of service.
+    pub(crate) fn drained<'b>(&self, cluster: &'b Cluster, hosts: &[HostIndex]) -> Rooms<'b>
+    where
+        'a: 'b,
+    {
+        let mut after = Rooms {
+            cluster,
+            ..self.without(hosts)
+        };
+        for host in hosts {
+            after.free[*host] = Size::ZERO;
+            after.present[host.position() * self.words..][..self.words].fill(0);
+        }
+        after.scattered.retain(|(_, host)| !hosts.contains(host));
+        after
+    }
+
     /// Closes failed hosts. Their units no longer exclude others from their fault domain or site.
     pub fn lose(&mut self, failed: &[HostIndex]) {
         for host in failed {
@@ -174,6 +191,16 @@ impl<'a> Rooms<'a> {
     pub fn accepts(&self, claim: &Claim, host: HostIndex) -> bool {
         // Room is compared faster than rules, and lacks more often.
         claim.demand.fits(self.free(host)) && self.is_legal(claim, host)
+    }
+
+    /// Whether any host accepts a unit with this claim.
+    #[inline]
+    pub(crate) fn has_host_for(&self, claim: &Claim) -> bool {
+        let accepts = |host| self.accepts(claim, host);
+        match self.allowed(claim) {
+            Some(set) => self.cluster.allowed_sets[set].iter().any(accepts),
+            None => self.cluster.host_indices().any(accepts),
+        }
     }
 
     /// How many units with this claim may go to a host now, at most `most`.

@@ -2,8 +2,7 @@
 //!
 //! A rule comes from `rules[]`, or from the `affinity` or `antiAffinity` field of its VMs.
 
-use std::collections::BTreeMap;
-
+use crate::base::Lookup;
 use crate::model::{FailureUnit, Plan, RuleKind};
 
 /// One rule with its effective settings.
@@ -55,7 +54,7 @@ impl<'a> PlanRules<'a> {
             .unwrap_or(platform_default);
         let is_hard_by_default = |kind| kind == RuleKind::Affinity || separates;
         let mut all = Vec::new();
-        let mut declared: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut declared: Lookup<&str, usize> = Lookup::default();
         for (index, rule) in plan.rules.iter().enumerate() {
             declared.entry(&rule.name).or_insert(index);
             all.push(Rule {
@@ -67,7 +66,7 @@ impl<'a> PlanRules<'a> {
                 declared: Some(index),
             });
         }
-        let mut from_fields: BTreeMap<(bool, &str), usize> = BTreeMap::new();
+        let mut from_fields: Lookup<(bool, &str), usize> = Lookup::default();
         let mut of_group = Vec::with_capacity(plan.vms.len());
         for (group, vm) in plan.vms.iter().enumerate() {
             let named = vm.rules.iter();

@@ -108,6 +108,7 @@ impl Size {
     }
 
     /// This size `count` times.
+    #[inline]
     pub fn times(&self, count: u32) -> Size {
         match count {
             1 => *self,
@@ -117,6 +118,7 @@ impl Size {
 }
 
 impl AddAssign for Size {
+    #[inline]
     fn add_assign(&mut self, other: Size) {
         for d in 0..Dimension::COUNT {
             self.0[d] = self.0[d].saturating_add(other.0[d]);
@@ -125,6 +127,7 @@ impl AddAssign for Size {
 }
 
 impl SubAssign for Size {
+    #[inline]
     fn sub_assign(&mut self, other: Size) {
         for d in 0..Dimension::COUNT {
             self.0[d] = self.0[d].saturating_sub(other.0[d]);
@@ -134,12 +137,14 @@ impl SubAssign for Size {
 
 impl Index<Dimension> for Size {
     type Output = i64;
+    #[inline]
     fn index(&self, dimension: Dimension) -> &i64 {
         &self.0[dimension as usize]
     }
 }
 
 impl IndexMut<Dimension> for Size {
+    #[inline]
     fn index_mut(&mut self, dimension: Dimension) -> &mut i64 {
         &mut self.0[dimension as usize]
     }

@@ -3,7 +3,7 @@
 //! Units of a kind are interchangeable, so as many as possible stay on their current host or go to
 //! a preferred one.
 
-use crate::base::Interner;
+use crate::base::Lookup;
 use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
 use crate::packing::Assignment;
 use std::collections::VecDeque;
@@ -50,35 +50,35 @@ pub fn assign_units(
 /// The places of an arrangement that no unit has yet. There may be a put for every unit, so none is looked for.
 struct Places {
     left: Vec<Assignment>,
-    /// What may be asked for: a kind on a host, or on any.
-    wishes: Interner<(KindIndex, Option<HostIndex>)>,
-    /// For each of these the positions of its puts, the first one last.
-    puts: Vec<Vec<usize>>,
+    /// For a kind on one host or on any, the position of its first assignment that may have a place left.
+    first: Lookup<(KindIndex, Option<HostIndex>), usize>,
+    /// For each assignment, the position of the next one of its kind on any host, and on the same host.
+    next: Vec<[Option<usize>; 2]>,
 }
 
 impl Places {
     fn of(all: &[Assignment]) -> Places {
-        let (mut wishes, mut puts) = (Interner::default(), Vec::<Vec<usize>>::new());
+        let (mut first, mut next) = (Lookup::default(), vec![[None; 2]; all.len()]);
+        first.reserve(all.len());
         for (position, put) in all.iter().enumerate().rev() {
-            for host in [Some(put.host), None] {
-                let (wish, _) = wishes.insert_full((put.kind, host));
-                puts.resize_with(wishes.len(), Vec::new);
-                puts[wish].push(position);
-            }
+            next[position] =
+                [None, Some(put.host)].map(|host| first.insert((put.kind, host), position));
         }
-        let left = all.to_vec();
-        Places { left, wishes, puts }
+        Places {
+            left: all.to_vec(),
+            first,
+            next,
+        }
     }
 
     /// Takes the first place for a unit of this kind, on the wanted host if there is one.
     fn take(&mut self, kind: KindIndex, wanted: Option<HostIndex>) -> Option<HostIndex> {
-        let puts = &mut self.puts[self.wishes.get_index_of(&(kind, wanted))?];
-        while self.left[*puts.last()?].count == 0 {
-            puts.pop();
+        let at = self.first.get_mut(&(kind, wanted))?;
+        while self.left[*at].count == 0 {
+            *at = self.next[*at][usize::from(wanted.is_some())]?;
         }
-        let put = &mut self.left[*puts.last()?];
-        put.count -= 1;
-        Some(put.host)
+        self.left[*at].count -= 1;
+        Some(self.left[*at].host)
     }
 }
 

@@ -119,7 +119,7 @@ impl<'a, 'b> Tight<'a, 'b> {
         for lot in lots.iter().filter(|lot| lot.count > 0) {
             let claim = need.of(cluster.kind(lot.kind));
             tight.needed += claim.demand.times(lot.count);
-            if rooms.open_hosts().any(|host| rooms.accepts(claim, host)) {
+            if rooms.has_host_for(claim) {
                 continue;
             }
             let has_room = |host: HostIndex| claim.demand.times_in(rooms.free(host), 1) > 0;

@@ -1,38 +1,99 @@
 //! Places each unit on the host with the highest score, for rules whose score depends on the unit.
 //!
-//! A unit changes the score of its own host only, so the hosts stay in a heap for a whole batch.
+//! A unit changes the score of its own host only, so the hosts stay in one heap for all batches of the same size.
 
 use std::cmp::Reverse;
 use std::collections::binary_heap::{BinaryHeap, PeekMut};
 
 use super::{Batch, Fit, Need, Packing, Weights};
-use crate::cluster::{HostIndex, Rooms};
+use crate::cluster::{Claim, HostIndex, Rooms, Size};
 
-/// Places the units of a batch, and returns how many found no host.
-pub(super) fn place(
-    free: &mut Rooms,
-    weights: &Weights,
-    batch: Batch,
-    need: Need,
+/// The host scores during one packing.
+pub(super) struct Scores<'a> {
+    weights: &'a Weights,
     rule: Fit,
-    packing: &mut Packing,
-) -> u32 {
-    let cluster = free.cluster();
-    let claim = need.of(cluster.kind(batch.kind));
-    let score = |free: &Rooms, host: HostIndex| {
-        weights.score(
+    /// The demand of the previous batch.
+    demand: Option<Size>,
+    /// The hosts that have capacity for it, if they are ranked. Their scores are nonnegative, so the bits have the
+    /// order of the values.
+    ranked: Option<BinaryHeap<(u64, Reverse<HostIndex>)>>,
+}
+
+impl<'a> Scores<'a> {
+    pub(super) fn new(weights: &'a Weights, rule: Fit) -> Scores<'a> {
+        Scores {
+            weights,
             rule,
+            demand: None,
+            ranked: None,
+        }
+    }
+
+    /// Places the units of a batch, and returns how many found no host.
+    pub(super) fn place(
+        &mut self,
+        free: &mut Rooms,
+        batch: Batch,
+        need: Need,
+        packing: &mut Packing,
+    ) -> u32 {
+        let claim = need.of(free.cluster().kind(batch.kind));
+        let is_repeated = self.demand.replace(claim.demand) == Some(claim.demand);
+        let ranked = self.ranked.take().filter(|_| is_repeated);
+        if batch.count == 1 && (!is_repeated || claim.allowed.is_some()) {
+            let Some(host) = self.best_host(free, claim) else {
+                return 1;
+            };
+            free.put(claim, host, 1);
+            packing.note(batch.kind, host, 1);
+            return 0;
+        }
+        let mut heap = ranked.unwrap_or_else(|| {
+            let hosts = free
+                .open_hosts()
+                .filter(|host| claim.demand.fits(free.free(*host)));
+            hosts
+                .map(|host| (self.score(free, claim, host).to_bits(), Reverse(host)))
+                .collect()
+        });
+        let (mut left, mut forbidden) = (batch.count, Vec::new());
+        while left > 0
+            && let Some(mut best) = heap.peek_mut()
+        {
+            let Reverse(host) = best.1;
+            if !claim.demand.fits(free.free(host)) {
+                PeekMut::pop(best);
+            } else if !free.is_legal(claim, host) {
+                forbidden.push(PeekMut::pop(best));
+            } else {
+                free.put(claim, host, 1);
+                packing.note(batch.kind, host, 1);
+                best.0 = self.score(free, claim, host).to_bits();
+                left -= 1;
+            }
+        }
+        heap.extend(forbidden);
+        self.ranked = Some(heap);
+        left
+    }
+
+    #[inline(always)]
+    fn score(&self, free: &Rooms, claim: &Claim, host: HostIndex) -> f64 {
+        self.weights.score(
+            self.rule,
             &claim.demand,
             free.free(host),
-            &cluster.host(host).capacity,
+            &free.cluster().host(host).capacity,
         )
-    };
-    if batch.count == 1 {
+    }
+
+    fn best_host(&self, free: &Rooms, claim: &Claim) -> Option<HostIndex> {
+        let cluster = free.cluster();
         let (mut highest, mut best) = (f64::NEG_INFINITY, None);
         // Most hosts lose by their score, which is cheaper to check than the rules.
         let consider = |host: HostIndex| {
-            if rule == Fit::Worst
-                && !weights.may_exceed(
+            if self.rule == Fit::Worst
+                && !self.weights.may_exceed(
                     highest,
                     &claim.demand,
                     free.free(host),
@@ -41,7 +102,7 @@ pub(super) fn place(
             {
                 return;
             }
-            let score = score(free, host);
+            let score = self.score(free, claim, host);
             if score > highest && free.accepts(claim, host) {
                 (highest, best) = (score, Some(host));
             }
@@ -50,30 +111,6 @@ pub(super) fn place(
             Some(set) => cluster.allowed_sets[set].iter().for_each(consider),
             None => cluster.host_indices().for_each(consider),
         }
-        if let Some(host) = best {
-            free.put(claim, host, 1);
-            packing.note(batch.kind, host, 1);
-        }
-        return u32::from(best.is_none());
+        best
     }
-    // A host that accepts the unit has a nonnegative score, whose bits have the order of its value.
-    let candidates = free.open_hosts().filter(|host| free.accepts(claim, *host));
-    let mut heap: BinaryHeap<_> = candidates
-        .map(|host| (score(free, host).to_bits(), Reverse(host)))
-        .collect();
-    let mut left = batch.count;
-    while left > 0
-        && let Some(mut best) = heap.peek_mut()
-    {
-        let Reverse(host) = best.1;
-        if !free.accepts(claim, host) {
-            PeekMut::pop(best);
-            continue;
-        }
-        free.put(claim, host, 1);
-        packing.note(batch.kind, host, 1);
-        best.0 = score(free, host).to_bits();
-        left -= 1;
-    }
-    left
 }

@@ -282,6 +282,7 @@ fn pack_until(
     is_enough: impl Fn(&Packing) -> bool,
 ) -> Packing {
     let mut packing = Packing::default();
+    let mut scores = by_score::Scores::new(weights, rule);
     let mut queue = match rule {
         Fit::Best | Fit::First | Fit::Emptiest => Some(Queue::of(rooms, weights, rule)),
         Fit::Worst | Fit::DotProduct => None,
@@ -289,7 +290,7 @@ fn pack_until(
     for lot in lots {
         let left = match &mut queue {
             Some(queue) => queue.fill(rooms, *lot, need, &mut packing),
-            None => by_score::place(rooms, weights, *lot, need, rule, &mut packing),
+            None => scores.place(rooms, *lot, need, &mut packing),
         };
         if left > 0 {
             packing.left_over.push(Batch {

@@ -78,7 +78,7 @@ impl Portfolio {
         rules.into_iter().find_map(|rule| {
             let packing = match rule.checked_sub(BIN_CENTRIC.len()) {
                 None => self.attempt(rule, rooms, lots)?,
-                Some(item_centric) => self.pack_wholly(item_centric, rooms, lots)?,
+                Some(item_centric) => self.pack_wholly(ITEM_CENTRIC[item_centric], rooms, lots)?,
             };
             if packing.is_complete() {
                 self.latest.set(rule);
@@ -118,8 +118,12 @@ impl Portfolio {
     }
 
     /// What one rule makes of the lots; `None`: it leaves some over, which it says at the first one.
-    fn pack_wholly(&self, item_centric: usize, rooms: &Rooms, lots: &[Batch]) -> Option<Packing> {
-        let (rule, order) = ITEM_CENTRIC[item_centric];
+    fn pack_wholly(
+        &self,
+        (rule, order): (Fit, Order),
+        rooms: &Rooms,
+        lots: &[Batch],
+    ) -> Option<Packing> {
         let mut sorted = lots.to_vec();
         self.ranks.sort(order, &mut sorted);
         let mut trial = rooms.clone();
@@ -150,7 +154,6 @@ impl Portfolio {
 
     /// Spreads all batches over the hosts, so that each keeps some free capacity.
     pub fn spread(&self, rooms: &Rooms, lots: &[Batch]) -> Option<Packing> {
-        let packing = self.pack_by(rooms, lots, Fit::Worst, Order::WeightedLargest);
-        packing.is_complete().then_some(packing)
+        self.pack_wholly((Fit::Worst, Order::WeightedLargest), rooms, lots)
     }
 }

@@ -150,13 +150,16 @@ impl Simplex {
     }
 
     fn direction(&self, entering: usize) -> Vec<f64> {
-        let mut direction = vec![0.0; self.rows];
-        for (row, entry) in &self.columns[entering].entries {
-            for (at, value) in direction.iter_mut().enumerate() {
-                *value += self.inverse[at * self.rows + row] * entry;
-            }
-        }
-        direction
+        let entries = &self.columns[entering].entries;
+        let product = |row: &[f64]| {
+            entries
+                .iter()
+                .fold(0.0, |sum, (at, entry)| sum + row[*at] * entry)
+        };
+        self.inverse
+            .chunks_exact(self.rows.max(1))
+            .map(product)
+            .collect()
     }
 
     /// The row that limits the step; of several the one with the largest pivot.

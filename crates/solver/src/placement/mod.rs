@@ -53,7 +53,7 @@ use crate::packing::{Assignment, Batch, Need, Packing};
 use crate::packing::{assign, pack_divided};
 use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
-use refutation::{refute_by_sums, typical_losses};
+use refutation::{refute_by_prices, refute_by_sums, typical_losses};
 #[doc(hidden)]
 pub use spares::spare_choices;
 use spares::{covering_spares, dominating_spares};
@@ -165,7 +165,7 @@ fn plan_together(cluster: &Cluster, failures: u32, effort: Effort) -> Answer {
     if let Some(arrangement) = planner.spread(&lots) {
         return placed(arrangement);
     }
-    if let Some(refutation) = refute_all_placements(cluster, &lots, failures) {
+    if let Some(refutation) = refute_by_prices(cluster, &lots, failures) {
         return Answer::Impossible(refutation);
     }
     if let Some(arrangement) = planner.exists(&lots) {
@@ -424,10 +424,14 @@ impl<'a> Planner<'a> {
         });
         kept.or_else(|| {
             let spread = self.portfolio.spread(&rooms, lots).map(with_bound);
-            let tight = || self.portfolio.pack(&rooms, lots).map(with_bound);
-            let packing = spread
-                .filter(|packing| self.survives(packing))
-                .or_else(|| tight().filter(|packing| self.survives(packing)))?;
+            let packing = match spread {
+                Some(packing) if self.survives(&packing) => packing,
+                failed => self
+                    .portfolio
+                    .pack(&rooms, lots)
+                    .map(with_bound)
+                    .filter(|tight| failed.as_ref() != Some(tight) && self.survives(tight))?,
+            };
             Some(Arrangement {
                 packing,
                 spares: Vec::new(),

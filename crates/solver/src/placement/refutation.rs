@@ -10,6 +10,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::Interner;
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, Dimension, FailureUnit, HostIndex, HostSet, Rooms};
 use crate::packing::bounds::{Reason, refute};
@@ -51,16 +52,20 @@ pub fn refute_all_placements(
     lots: &[Batch],
     failures: u32,
 ) -> Option<Refutation> {
+    refute_by_sums(cluster, lots, failures).or_else(|| refute_by_prices(cluster, lots, failures))
+}
+
+/// Refutes all placements with linear relaxations, the weakest first.
+pub(super) fn refute_by_prices(
+    cluster: &Cluster,
+    lots: &[Batch],
+    failures: u32,
+) -> Option<Refutation> {
     let all = Rooms::empty(cluster, cluster.exclusion_is_hard);
     let losses = Losses::of(&all, lots, failures);
-    // Cheap bounds for every loss first, then stronger ones.
-    losses
-        .refute_by_sums(lots)
-        .or_else(|| {
-            STRENGTHS.into_iter().find_map(|strength| {
-                losses.first(|rooms, lots| prices(rooms, lots, Need::Least, strength))
-            })
-        })
+    STRENGTHS
+        .into_iter()
+        .find_map(|strength| losses.first(|rooms, lots| prices(rooms, lots, Need::Least, strength)))
         .or_else(|| {
             // What does not restart needs room only while nothing fails.
             let all_restart = lots.iter().all(|lot| {
@@ -195,7 +200,12 @@ impl<'a> Losses<'a> {
         let candidates = if failures == 0 || restarting.is_empty() {
             Vec::new()
         } else {
-            candidates(&beside(rooms, &bound), &restarting, failures as usize)
+            candidates(
+                &beside(rooms, &bound),
+                bound.is_empty(),
+                &restarting,
+                failures as usize,
+            )
         };
         Losses {
             rooms,
@@ -247,11 +257,19 @@ const MAX_SETS: usize = 16;
 /// Most losses that are looked at.
 const MAX_LOSSES: usize = 40;
 
-fn candidates(rooms: &Rooms, lots: &[Batch], failures: usize) -> Vec<Vec<HostIndex>> {
+fn candidates(
+    rooms: &Rooms,
+    are_empty: bool,
+    lots: &[Batch],
+    failures: usize,
+) -> Vec<Vec<HostIndex>> {
     let cluster = rooms.cluster();
     let units = &cluster.failure_units;
     let mut sets: Vec<Vec<HostIndex>> = Vec::new();
     let mut add = |set: Vec<usize>| {
+        if sets.len() == MAX_LOSSES {
+            return;
+        }
         let set = complete(set, units.len(), failures);
         let mut hosts: Vec<HostIndex> = set
             .iter()
@@ -259,7 +277,7 @@ fn candidates(rooms: &Rooms, lots: &[Batch], failures: usize) -> Vec<Vec<HostInd
             .copied()
             .collect();
         sort_by(&mut hosts, Ord::cmp);
-        if sets.len() < MAX_LOSSES && !sets.contains(&hosts) {
+        if !sets.contains(&hosts) {
             sets.push(hosts);
         }
     };
@@ -275,8 +293,13 @@ fn candidates(rooms: &Rooms, lots: &[Batch], failures: usize) -> Vec<Vec<HostInd
     for set in alike(rooms, failures) {
         add(set);
     }
+    let mut seen: Interner<_> = Interner::default();
     for lot in lots {
         let kind = cluster.kind(lot.kind);
+        // On empty hosts, anti-affinity excludes nothing.
+        if are_empty && !seen.insert((kind.least.demand, kind.least.allowed)) {
+            continue;
+        }
         let takes = |host: &HostIndex| rooms.accepts(&kind.least, *host);
         let takers = (0..units.len()).filter(|unit| units[*unit].hosts.iter().any(takes));
         let few: Vec<usize> = takers.take(failures.saturating_add(1)).collect();
@@ -347,13 +370,9 @@ fn alike(rooms: &Rooms, failures: usize) -> Vec<Vec<usize>> {
 
 /// A set of exactly `size` positions that contains these, or all if there are fewer.
 fn complete(mut set: Vec<usize>, units: usize, size: usize) -> Vec<usize> {
-    for unit in 0..units {
-        if set.len() >= size {
-            break;
-        }
-        if !set.contains(&unit) {
-            set.push(unit);
-        }
-    }
+    let mut is_member = vec![false; units];
+    set.iter().for_each(|unit| is_member[*unit] = true);
+    let missing = size.saturating_sub(set.len());
+    set.extend((0..units).filter(|unit| !is_member[*unit]).take(missing));
     set
 }

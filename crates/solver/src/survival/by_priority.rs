@@ -37,7 +37,7 @@ pub(super) fn by_priority<'a>(
     };
     let is_lost = |unit: &UnitIndex| {
         let host = placement.host_of(*unit);
-        cluster.kind_of(*unit).restarts && host.is_some_and(|host| failed.contains(&host))
+        host.is_some_and(|host| failed.contains(&host)) && cluster.kind_of(*unit).restarts
     };
     let mut units: Vec<UnitIndex> = cluster.unit_indices().filter(is_lost).collect();
     let memory = |unit: UnitIndex| cluster.kind_of(unit).restart.demand[Dimension::Memory];

@@ -58,7 +58,20 @@ impl FailureOutcome {
         standing: ClusterHealth,
         effort: Effort,
     ) -> FailureOutcome {
-        let situation = PlacementState::new(cluster, placement);
+        let state = PlacementState::new(cluster, placement);
+        FailureOutcome::in_state(&state, placement, failed, standing, effort)
+    }
+
+    /// The same for a placement that is already prepared.
+    #[doc(hidden)]
+    pub fn in_state(
+        state: &PlacementState,
+        placement: &Placement,
+        failed: &[HostIndex],
+        standing: ClusterHealth,
+        effort: Effort,
+    ) -> FailureOutcome {
+        let cluster = state.cluster;
         let mut outcome = FailureOutcome {
             failed: failed.to_vec(),
             domain: None,
@@ -74,13 +87,13 @@ impl FailureOutcome {
             withheld: None,
         };
         let mut breaks_soft_exclusion = false;
-        match survival::test(&situation, failed, effort) {
+        match survival::test(state, failed, effort) {
             Restart::Complete(restarts) => {
                 breaks_soft_exclusion = restarts.breaks_soft_exclusion;
                 if restarts.rearranged {
                     outcome.name_rearranged(cluster, placement, &restarts)
                 } else {
-                    let spread = by_priority(&situation, placement, failed);
+                    let spread = by_priority(state, placement, failed);
                     if spread.left_over.is_empty() {
                         outcome.restarts = spread.restarts
                     } else {
@@ -93,12 +106,12 @@ impl FailureOutcome {
                 let is_told = !matches!(reason, Reason::FitsNowhere { .. });
                 outcome.reason = Some(reason);
                 outcome.leave(cluster, placement, left);
-                outcome.start_by_priority(&situation, placement, is_told);
+                outcome.start_by_priority(state, placement, is_told);
             }
             Restart::Undecided(left) => {
                 outcome.verdict = Verdict::Undecided;
                 outcome.leave(cluster, placement, left);
-                outcome.start_by_priority(&situation, placement, true);
+                outcome.start_by_priority(state, placement, true);
             }
         }
         outcome.shed(cluster, placement, breaks_soft_exclusion);
@@ -328,11 +341,15 @@ impl FailureOutcome {
             places[*unit] = Some(*host);
         }
         let mut fates = Vec::new();
+        let affects_others = self.stops() || !self.shed.is_empty();
         for unit in cluster.unit_indices() {
             let Some(home) = placement.host_of(unit) else {
                 continue;
             };
             let is_lost = self.failed.contains(&home);
+            if !is_lost && !affects_others && places[unit].is_none() {
+                continue;
+            }
             for index in &cluster.unit(unit).vms {
                 let is_shed = self.shed.binary_search(index).is_ok();
                 let fate = if self.stops() {

@@ -121,6 +121,78 @@ impl<'a> PlacementState<'a> {
         situation
     }
 
+    /// The state after a drain, and whether each drained unit has a host that accepts it.
+    ///
+    /// `cluster` is a copy with further hosts out of service. The result equals that of [`PlacementState::new`], but
+    /// only the drained units are placed again. `None`: `placement` does not move exactly the units of those hosts.
+    #[doc(hidden)]
+    pub fn drained<'b>(
+        &self,
+        cluster: &'b Cluster,
+        placement: &'b Placement,
+    ) -> Option<(PlacementState<'b>, bool)>
+    where
+        'a: 'b,
+    {
+        let is_out = |host: &HostIndex| !cluster.host(*host).in_service;
+        let hosts: Vec<HostIndex> = self.cluster.hosts_in_service().filter(is_out).collect();
+        let drained = |places: &Places<'a>| Places {
+            obeyed: places.obeyed.drained(cluster, &hosts),
+            ignored: places
+                .ignored
+                .as_ref()
+                .map(|free| free.drained(cluster, &hosts)),
+        };
+        let weights = Weights::of(cluster);
+        let mut state = PlacementState {
+            cluster,
+            placement: Some(placement),
+            before: drained(&self.before),
+            after: drained(&self.after),
+            fixed: self.fixed.as_ref().map(drained),
+            restarting: self.restarting.clone(),
+            homeless: Vec::new(),
+            homeless_reason: None,
+            ranks: Ranks::of(cluster, &weights, Need::Restart),
+            weights,
+        };
+        for host in &hosts {
+            state.restarting[*host].clear();
+        }
+        let mut is_accepted = true;
+        for (unit, from) in cluster.unit_indices().zip(&self.placement?.0) {
+            let to = placement.host_of(unit);
+            if !is_out(from.as_ref()?) {
+                (to == *from).then_some(())?;
+            } else if let Some(host) = to {
+                is_accepted &= state.insert(cluster.unit(unit).kind, host);
+            } else {
+                state.homeless.push(unit);
+                is_accepted = false;
+            }
+        }
+        Some((state, is_accepted))
+    }
+
+    /// Adds a unit, and keeps its host's batches sorted by kind. Returns whether capacity and hard rules allow it.
+    fn insert(&mut self, kind: KindIndex, host: HostIndex) -> bool {
+        let free = self.before.ignored.as_ref().unwrap_or(&self.before.obeyed);
+        let is_accepted = free.accepts(&self.cluster.kind(kind).running, host);
+        self.add(Assignment {
+            kind,
+            host,
+            count: 1,
+        });
+        let batches = &mut self.restarting[host];
+        if let Some(added) = batches.pop_if(|batch| batch.kind == kind) {
+            match batches.binary_search_by_key(&kind, |batch| batch.kind) {
+                Ok(at) => batches[at].count += 1,
+                Err(at) => batches.insert(at, added),
+            }
+        }
+        is_accepted
+    }
+
     /// More units of a kind on a host.
     pub(crate) fn add(&mut self, put: Assignment) {
         let kind = self.cluster.kind(put.kind);

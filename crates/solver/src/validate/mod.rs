@@ -54,6 +54,16 @@ pub struct Checked {
 /// assert!(!checked.problems.is_empty());
 /// ```
 pub fn check(plan: &Plan) -> Checked {
+    run(plan, true)
+}
+
+/// The cluster that [`check`] returns. It is faster for trial plans, whose warnings are never shown.
+#[doc(hidden)]
+pub fn cluster(plan: &Plan) -> Option<Cluster> {
+    run(plan, false).cluster
+}
+
+fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
     let policy = PolicyInForce::of(plan);
     let mut problems = Vec::new();
     check_e1003_too_many(plan, &mut problems);
@@ -65,7 +75,9 @@ pub fn check(plan: &Plan) -> Checked {
         check_e1002_no_vm(plan, &mut problems);
         numbers::check_e1005_empty_group(plan, &mut problems);
         names::check_e1006_duplicate_host(plan, &mut problems);
-        names::check_e1007_duplicate_vm(plan, &mut problems);
+        if with_all_warnings {
+            names::check_e1007_duplicate_vm(plan, &mut problems);
+        }
         numbers::check_e1008_host_memory(plan, &mut problems);
         numbers::check_e1009_vm_memory(plan, &mut problems);
         numbers::check_e1010_cpus(plan, &mut problems);
@@ -122,8 +134,8 @@ pub fn check(plan: &Plan) -> Checked {
     let refused = problems
         .iter()
         .any(|one| one.severity == Severity::Error || one.code == NO_HOST);
-    let cluster = (!refused).then(|| Cluster::build(plan, &policy));
-    if let Some(cluster) = &cluster {
+    let cluster = (!refused).then(|| Cluster::build(plan, &policy, &plan_rules));
+    if with_all_warnings && let Some(cluster) = &cluster {
         rules::check_e1017_larger_than_every_host(plan, &policy, cluster, &mut problems);
         names::check_e1022_maintenance(plan, cluster, &mut problems);
         names::check_e1041_stays_down(plan, &policy, cluster, &mut problems);
@@ -148,6 +160,14 @@ pub fn check(plan: &Plan) -> Checked {
         cluster,
         policy,
     }
+}
+
+/// The warnings about too many running vCPUs, the only platform limit that depends on the placement.
+#[doc(hidden)]
+pub fn running_vcpus(plan: &Plan, cluster: &Cluster) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    sizes::check_e2011_running_vcpus(plan, cluster, &mut problems);
+    condense(problems)
 }
 
 /// No host is in service. Even as a warning, which asks how many hosts are needed, this leaves no cluster to assess.

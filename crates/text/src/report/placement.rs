@@ -228,9 +228,10 @@ pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
 pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<PlacementRow> {
     let cluster = &answers.cluster;
     let mut restarts: Vec<Option<HostIndex>> = vec![None; cluster.vms.len()];
-    let failures = crate::assess::Failures::new(answers, &answers.levels, placement);
+    let evaluate =
+        crate::assess::Failures::new(answers, &answers.levels, placement).evaluator(effort);
     for host in cluster.hosts_in_service() {
-        let result = failures.evaluate(answers.fail_in(placement, &[host], effort));
+        let result = evaluate(&crate::cluster::FailureUnit::host(host));
         for (vm, target) in result.expected.restarted() {
             restarts[vm] = Some(target);
         }

@@ -1,7 +1,7 @@
 //! The rows of the restart table: where each VM restarts after each failure.
 
 use super::words;
-use crate::assess::{Answers, Failures};
+use crate::assess::{Answers, FailureResult, Failures};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{FailureUnit, HostIndex, Placement, VmIndex};
 use crate::settings::Effort;
@@ -25,7 +25,8 @@ pub struct RestartRow {
 /// The affected VMs for each host in service, and for each fault domain if those fail. VMs are in priority order.
 pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<RestartRow> {
     let losses = answers.cluster.losses();
-    let rows = losses.flat_map(|lost| after(answers, placement, &lost, effort));
+    let evaluate = Failures::new(answers, &answers.levels, placement).evaluator(effort);
+    let rows = losses.flat_map(|lost| after(answers, placement, &lost, evaluate(&lost)));
     rows.collect()
 }
 
@@ -33,10 +34,9 @@ fn after(
     answers: &Answers,
     placement: &Placement,
     lost: &FailureUnit,
-    effort: Effort,
+    result: FailureResult,
 ) -> Vec<RestartRow> {
     let cluster = &answers.cluster;
-    let result = Failures::new(answers, &answers.levels, placement).of_unit(lost, effort);
     let name = |host: Option<HostIndex>| host.map_or_else(String::new, |h| cluster.host_label(h));
     let lost = match lost.name {
         None => name(lost.hosts.first().copied()),

@@ -174,14 +174,15 @@ fn host_table(
         answers.assumed_placement(),
         None,
     );
+    let failures = answers.failures();
+    let evaluate = failures.evaluator(effort);
     let row = |bar: &chart::hosts::HostBar| {
         let (state, lost) = match bar.state {
             BarState::Maintenance => ("not in service", String::new()),
             _ => {
-                let failures = answers.failures();
                 let text = failure::describe(
                     &failures,
-                    &failures.evaluate(answers.fail_in(failures.placement, &[bar.host], effort)),
+                    &evaluate(&crate::cluster::FailureUnit::host(bar.host)),
                 );
                 ("in service", text.sentence)
             }

@@ -1,7 +1,9 @@
 //! Renders drains, maintenance windows and outages, for plans with operations settings.
 
 use headroom::assess::Answers;
-use headroom::migration::schedule::{Doubt, Short, Step, Wave, Way, bands, rolling_update};
+use headroom::migration::schedule::{
+    Doubt, Short, Step, Wave, Way, bands, explain_waves, rolling_update,
+};
 use headroom::model::Plan;
 use headroom::outage::availability::{Method, chance, year};
 use headroom::outage::{Class, timelines};
@@ -41,6 +43,7 @@ fn night(plan: &Plan, answers: &Answers) -> Vec<String> {
         &|_, _, _| None,
         Effort::THOROUGH,
     );
+    let night = explain_waves(cluster, &answers.placement, night, Effort::THOROUGH);
     let schedule = &night.schedule;
     let mut lines = vec![format!(
         "night: {}, {} at once on a host",

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::super::judge::worsened;
+use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::fix::{Fix, for_failed, for_unconfirmed};
 use super::outlook::Outlook;
@@ -27,11 +28,13 @@ pub(super) struct Found {
 pub(super) fn actions(
     plan: &Plan,
     now: &Outlook,
+    shared: &SharedSearches,
     effort: Effort,
     progress: &mut dyn FnMut(&Found),
 ) -> Found {
     let mut planner = Planner {
         now,
+        shared,
         effort,
         found: Found::default(),
         progress,
@@ -59,6 +62,7 @@ pub(super) fn actions(
 
 struct Planner<'a> {
     now: &'a Outlook,
+    shared: &'a SharedSearches,
     effort: Effort,
     found: Found,
     progress: &'a mut dyn FnMut(&Found),
@@ -78,7 +82,8 @@ impl Planner<'_> {
         }
         // Optional improvements are searched only for the plan as it is.
         if start.is_empty() || fails_beside_restart(&start.then) {
-            search::actions(&start.plan, &start.then, effort, &mut |action| {
+            let shared = start.is_empty().then_some(self.shared);
+            search::actions(&start.plan, &start.then, shared, effort, &mut |action| {
                 // An optional improvement is not combined with a fix that works without it.
                 if action.is_optional(&start.then)
                     && !fails_beside_restart(&start.then)

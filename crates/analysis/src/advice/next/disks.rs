@@ -60,7 +60,7 @@ pub(super) fn for_room(plan: &Plan, month: Option<u32>) -> Vec<Step> {
 /// Storage outside the hosts that holds less than the disks of this plan need, with as many whole GB as are enough.
 fn larger_storage(plan: &Plan) -> Option<Vec<(usize, DiskSpace)>> {
     const GB: u64 = 1_000_000_000;
-    let data = Data::of(&validate::check(plan).cluster?)?;
+    let data = Data::of(&validate::cluster(plan)?)?;
     let full = data
         .pools
         .iter()
@@ -94,7 +94,7 @@ fn more_drives(plan: &Plan) -> Option<Vec<(usize, u32)>> {
 /// The pools whose drives in the hosts are too few for what is written, now or when lost copies are rebuilt, with
 /// the most drives that a host has for them. Pools on the drives of the first one count as that.
 fn full_drives(plan: &Plan) -> Option<BTreeMap<usize, u32>> {
-    let cluster = validate::check(plan).cluster?;
+    let cluster = validate::cluster(plan)?;
     let data = Data::of(&cluster)?;
     let is_full = |pool: &&Pool| !pool.is_outside() && !pool.holds(cluster.failures);
     let full = data.pools.iter().filter(is_full).filter_map(|pool| {

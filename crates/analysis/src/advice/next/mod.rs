@@ -35,6 +35,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use super::judge::current;
+use super::shared::SharedSearches;
 use crate::assess::Assessment;
 use crate::base::sorting::sort_by_key;
 use crate::model::Plan;
@@ -85,13 +86,20 @@ pub fn next(plan: &Plan, effort: Effort) -> Option<Next> {
 
 /// What is to be done next; `tell` hears the list as it is whenever an action was found.
 pub fn next_while_found(plan: &Plan, effort: Effort, tell: &mut dyn FnMut(&Next)) -> Option<Next> {
-    from_assessment(plan, current(plan, effort), effort, tell)
+    from_assessment(
+        plan,
+        current(plan, effort),
+        &SharedSearches::default(),
+        effort,
+        tell,
+    )
 }
 
 /// [`next_while_found`] for a plan that is already assessed.
 pub(crate) fn from_assessment(
     plan: &Plan,
     assessment: Assessment,
+    shared: &SharedSearches,
     effort: Effort,
     tell: &mut dyn FnMut(&Next),
 ) -> Option<Next> {
@@ -106,7 +114,7 @@ pub(crate) fn from_assessment(
     // What the caller does with a preliminary list must not change the result.
     let mut progress = |found: &Found| budget::separate(u64::MAX, || tell(&listed(found))).0;
     let found = budget::shared(effort, || {
-        complete::actions(plan, &now, effort, &mut progress)
+        complete::actions(plan, &now, shared, effort, &mut progress)
     });
     Some(listed(&found))
 }

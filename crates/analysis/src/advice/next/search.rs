@@ -7,6 +7,7 @@ use super::super::hosts::{ClassPurchase, Purchases, of_classes};
 use super::super::judge::worsened;
 use super::super::moves::{Advice, fewest_moves, moves_towards};
 use super::super::recommendation::{Change, Recommendation};
+use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::disks::{for_data, for_room};
 use super::hardware;
@@ -32,7 +33,13 @@ const APART: &str = "S1";
 const ANY_SITE: &str = "L2";
 
 /// Passes each action that improves capacity, quorum, storage or readiness to `tell`.
-pub(super) fn actions(plan: &Plan, now: &Outlook, effort: Effort, tell: &mut dyn FnMut(&Action)) {
+pub(super) fn actions(
+    plan: &Plan,
+    now: &Outlook,
+    shared: Option<&SharedSearches>,
+    effort: Effort,
+    tell: &mut dyn FnMut(&Action),
+) {
     let asked = now.answers.cluster.failures;
     // What is not proved to fail may be survived as it is: then nothing has to be done for it.
     let one_more = now.answers.verdict_on(asked.saturating_add(1)) == Verdict::Fails;
@@ -40,6 +47,7 @@ pub(super) fn actions(plan: &Plan, now: &Outlook, effort: Effort, tell: &mut dyn
     let mut search = Search {
         plan,
         now,
+        shared,
         failures: asked + u32::from(is_more),
         effort,
         found: Vec::new(),
@@ -76,6 +84,8 @@ pub(super) fn actions(plan: &Plan, now: &Outlook, effort: Effort, tell: &mut dyn
 struct Search<'a> {
     plan: &'a Plan,
     now: &'a Outlook,
+    /// `None`: this is not the user's own plan.
+    shared: Option<&'a SharedSearches>,
     /// How many failures are to be survived: those to tolerate, or one more where those are.
     failures: u32,
     effort: Effort,
@@ -163,7 +173,14 @@ impl Search<'_> {
         let asked = cluster.failures;
         let first = |ways: &[(&Plan, u32)]| {
             let mut ways = ways.iter();
-            ways.find_map(|(plan, failures)| moves(plan, *failures, self.effort))
+            ways.find_map(|(plan, failures)| {
+                moves_with(
+                    plan,
+                    *failures,
+                    self.shared.filter(|_| *failures == asked),
+                    self.effort,
+                )
+            })
         };
         let parting = cluster
             .has_met()
@@ -360,9 +377,11 @@ impl Search<'_> {
             .plan
             .growth_per_month
             .filter(|_| self.now.survives(asked));
-        let Some((rate, forecast)) =
-            rate.and_then(|rate| Some((rate, growth(self.plan, self.effort)?)))
-        else {
+        let forecast = || match self.shared {
+            Some(shared) => budget::trial(|| shared.growth(self.plan, self.effort)),
+            None => growth(self.plan, self.effort),
+        };
+        let Some((rate, forecast)) = rate.and_then(|rate| Some((rate, forecast()?))) else {
             return;
         };
         let Some(month) = forecast.end().filter(|month| (1..=FAR).contains(month)) else {
@@ -393,7 +412,11 @@ impl Search<'_> {
 
     /// The hosts to buy after these steps: a line for each option under “Hosts to buy”.
     fn purchase(&mut self, first: Vec<Step>, failures: u32) {
-        let ways = bought(&self.with(&first), failures, self.effort);
+        let ways = match self.shared.filter(|_| first.is_empty()) {
+            Some(shared) => budget::trial(|| shared.purchases(self.plan, failures, self.effort))
+                .map_or_else(Vec::new, |found| offers(&found.purchases)),
+            None => bought(&self.with(&first), failures, self.effort),
+        };
         if !ways.is_empty() {
             for bought in ways {
                 self.buy([&first[..], &[Step::Buy(bought)]].concat(), failures);
@@ -472,7 +495,16 @@ fn returning(plan: &Plan) -> Option<Step> {
 
 /// The fewest moves after which these failures are survived, considering capacity only.
 fn moves(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
-    let cluster = validate::check(&tolerating(plan, failures)).cluster?;
+    moves_with(plan, failures, None, effort)
+}
+
+fn moves_with(
+    plan: &Plan,
+    failures: u32,
+    shared: Option<&SharedSearches>,
+    effort: Effort,
+) -> Option<Step> {
+    let cluster = validate::cluster(&tolerating(plan, failures))?;
     // The fewest moves of thousands of VMs take longer than everything else here.
     let effort = Effort {
         joint_steps: effort.joint_steps / (cluster.units.len() as u64 / MANY).max(1),
@@ -483,7 +515,10 @@ fn moves(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
         return None;
     }
     let times = times_away(plan, &cluster);
-    let advice = budget::trial(|| fewest_moves(&cluster, &planned, &times, effort));
+    let advice = budget::trial(|| match shared {
+        Some(shared) => shared.moves(&cluster, &planned, &times, effort),
+        None => fewest_moves(&cluster, &planned, &times, effort),
+    });
     let (placement, moves) = match (advice, planned) {
         (Advice::Moves(moves), _) if moves.refuted.is_none() => {
             (moves.leads_to(&cluster), Some(moves))

@@ -12,7 +12,7 @@ mod setting;
 pub use change::Change;
 pub use setting::Assignment;
 
-use super::judge::decide;
+use super::judge::{decide, decide_with_restart};
 use crate::assess::checks::{Summary, SummaryStatus};
 use crate::assess::{Answers, Assessment, assess_checks};
 use crate::base::code;
@@ -49,7 +49,7 @@ impl Recommendation {
         changes: Vec<Change>,
         effort: Effort,
     ) -> Result<Recommendation, Problem> {
-        Recommendation::by(decide, plan, changes, effort)
+        Recommendation::by(&decide, plan, changes, effort)
     }
 
     /// A faster variant for searches, which runs only the checks. Its Safe may really be Tight.
@@ -58,11 +58,18 @@ impl Recommendation {
         changes: Vec<Change>,
         effort: Effort,
     ) -> Result<Recommendation, Problem> {
-        Recommendation::by(assess_checks, plan, changes, effort)
+        Recommendation::by(&assess_checks, plan, changes, effort)
+    }
+
+    /// The full verdict for a plan that specifies the placement and the scheduler of this result.
+    pub(crate) fn completed(&self, plan: &Plan, effort: Effort) -> Result<Recommendation, Problem> {
+        let assess =
+            |plan: &Plan, effort| decide_with_restart(plan, effort, Some(&self.answers.restart));
+        Recommendation::by(&assess, plan, Vec::new(), effort)
     }
 
     fn by(
-        assess: fn(&Plan, Effort) -> Assessment,
+        assess: &dyn Fn(&Plan, Effort) -> Assessment,
         plan: &Plan,
         changes: Vec<Change>,
         effort: Effort,

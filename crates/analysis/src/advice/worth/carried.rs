@@ -65,9 +65,10 @@ pub(super) fn most_carried(answers: &Answers, failures: u32) -> Vec<u64> {
         now[host] += 1;
     }
     let mut most = now.clone();
+    let state = answers.situation();
     for failed in losses(cluster, failures) {
-        let outcome = FailureOutcome::of(
-            cluster,
+        let outcome = FailureOutcome::in_state(
+            &state,
             placement,
             &failed,
             ClusterHealth::FIRM,

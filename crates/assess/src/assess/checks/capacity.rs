@@ -155,7 +155,7 @@ fn as_scheduled(answers: &Answers, worst: &FailingSet, clause: &str, names: &str
     let (cluster, failures) = (&answers.cluster, answers.tested_failures());
     let predicted = failures
         .scheduler_matters()
-        .then(|| failures.prediction(&worst.hosts))?;
+        .then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
         let missing = memory_up(missing_memory(worst));
         let risk = if answers.simulator.admits_by_reservation {

@@ -72,7 +72,7 @@ fn capacity_by(
 ) -> Option<Verdict> {
     let mut plan = plan.clone();
     plan.policy.memory_basis = Some(basis);
-    let cluster = validate::check(&plan).cluster?;
+    let cluster = validate::cluster(&plan)?;
     let planned = match answers.basis {
         Basis::Given => Answer::Undecided,
         _ => placement::plan(&cluster, cluster.failures, effort.at_most(Effort::QUICK)),

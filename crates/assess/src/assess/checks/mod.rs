@@ -25,9 +25,10 @@ pub use restart::{impossible_overcommit, what_goes_wrong, what_is_short};
 pub use summary::{Summary, SummaryStatus, WITH_PROPOSED};
 
 use super::{Answers, Basis};
+use crate::base::code;
 use crate::base::problem::Problem;
 use crate::base::words::capitalised;
-use crate::cluster::Placement;
+use crate::cluster::{Cluster, Placement};
 use crate::model::{CheckKind, ImportNote, Plan};
 use crate::scheduler::RestartCheck;
 use crate::settings::Effort;
@@ -69,6 +70,14 @@ impl Findings {
             warnings: problems.iter().map(|problem| problem.code.0).collect(),
             ..Findings::default()
         }
+    }
+
+    /// Updates the inputs that depend on where VMs run.
+    pub(super) fn relocate(&mut self, plan: &Plan, cluster: &Cluster) {
+        self.notes = inventory::effective_notes(plan);
+        self.limits
+            .retain(|problem| problem.code.0 != code::HOST_VCPU_LIMIT);
+        self.limits.extend(validate::running_vcpus(plan, cluster));
     }
 
     fn has_warning(&self, code: u16) -> bool {

@@ -13,7 +13,7 @@ use crate::cluster::{Cluster, FailureUnit, HostIndex, Placement, VmIndex};
 use crate::scheduler::{Prediction, PredictionKind, RestartCheck, RestartState};
 use crate::settings::Effort;
 use crate::survival::{
-    Cause, ClusterHealth, FailingSet, FailureOutcome, Level, Verdict, VmOutcome,
+    Cause, ClusterHealth, FailingSet, FailureOutcome, Level, PlacementState, Verdict, VmOutcome,
 };
 
 /// Why no VM restarts, whatever the capacity.
@@ -123,11 +123,33 @@ impl<'a> Failures<'a> {
 
     /// The failure of one host alone, or of one fault domain or site.
     pub fn of_unit(&self, unit: &FailureUnit, effort: Effort) -> FailureResult {
-        self.evaluate(self.answers.lose_in(self.placement, unit, effort))
+        self.evaluator(effort)(unit)
+    }
+
+    /// [`Failures::of_unit`] for many failures. The placement is prepared only once.
+    pub fn evaluator(self, effort: Effort) -> impl Fn(&FailureUnit) -> FailureResult + 'a {
+        let (state, predict) = (
+            PlacementState::new(self.cluster(), self.placement),
+            self.predictor(),
+        );
+        move |unit| {
+            let best_case = self
+                .answers
+                .lose_in_state(&state, self.placement, unit, effort);
+            self.evaluate_with(best_case, &predict)
+        }
     }
 
     /// Applies quorum, storage, HA and the scheduler to the best case of a failure.
-    pub fn evaluate(&self, mut best_case: FailureOutcome) -> FailureResult {
+    pub fn evaluate(&self, best_case: FailureOutcome) -> FailureResult {
+        self.evaluate_with(best_case, &self.predictor())
+    }
+
+    pub(super) fn evaluate_with(
+        &self,
+        mut best_case: FailureOutcome,
+        predict: &dyn Fn(&[HostIndex]) -> Prediction,
+    ) -> FailureResult {
         // The verdict may have had a longer search.
         if let Some(named) = self
             .named_by_capacity()
@@ -142,9 +164,7 @@ impl<'a> Failures<'a> {
             Some(Cause::Data) => Some(RestartBlocker::StorageLost),
             None => self.ha_blocker(),
         };
-        let predicted = blocker
-            .is_none()
-            .then(|| self.prediction(&best_case.failed));
+        let predicted = blocker.is_none().then(|| predict(&best_case.failed));
         let scheduled = predicted
             .as_ref()
             .and_then(|one| self.scheduled(&best_case, one));
@@ -258,15 +278,16 @@ impl<'a> Failures<'a> {
     }
 
     /// The restart check's finding takes precedence, because that check also tries other readings of the plan.
-    pub(super) fn prediction(&self, hosts: &[HostIndex]) -> Prediction {
-        match self.named_by_restart() {
+    pub(super) fn predictor(self) -> impl Fn(&[HostIndex]) -> Prediction + 'a {
+        let predict = self
+            .answers
+            .simulator
+            .predictor(self.cluster(), self.placement);
+        move |hosts| match self.named_by_restart() {
             Some(found) if self.restart.earlier.is_empty() && is_same(&found.failed, hosts) => {
                 found.clone()
             }
-            _ => self
-                .answers
-                .simulator
-                .predict(self.cluster(), self.placement, hosts),
+            _ => predict(hosts),
         }
     }
 

@@ -12,7 +12,7 @@ use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
 use crate::packing::exact::{Found, search_for};
 use crate::packing::{Assignment, Batch, Need, Order, Ranks, by_kind, into_lots, take};
 use crate::placement::{all_lots, refute_all_placements};
-use crate::survival::{PlacementState, Verdict};
+use crate::survival::Verdict;
 
 /// Most ways to place the VMs of a wave of which it is asked what they survive.
 const MAX_TRIED: usize = 8;
@@ -58,7 +58,7 @@ impl Planner<'_> {
         down: &[UnitIndex],
     ) -> Vec<Attempt> {
         let drained = self.drained(hosts, rest, down);
-        let situation = PlacementState::new(rest, &drained.stays);
+        let (situation, _) = self.state(rest, &drained.stays);
         let (weights, lots) = (&situation.weights, &drained.lots);
         let ranks = Ranks::of(rest, weights, Need::Running);
         let is_complete =
@@ -107,7 +107,7 @@ impl Planner<'_> {
             return Searched::Nothing;
         }
         let mut drained = self.drained(hosts, &rest, &down);
-        let situation = PlacementState::new(&rest, &drained.stays);
+        let (situation, _) = self.state(&rest, &drained.stays);
         let ranks = Ranks::of(&rest, &situation.weights, Need::Running);
         ranks.sort(Order::WeightedLargest, &mut drained.lots);
         let (mut tried, mut is_open) = (0, false);

@@ -117,12 +117,19 @@ impl<'a> Grouping<'a> {
         waves.collect()
     }
 
+    /// Records that the target is already proved for each host alone.
+    pub(super) fn assume_single_hosts_pass(&mut self) {
+        let target = Some(Target::all(self.planner.cluster.failures));
+        self.alone = self.hosts.iter().map(|host| (*host, target)).collect();
+    }
+
     /// Nights with the fewest waves that are all proved to be as safe as one host at a time.
     pub(super) fn safe(&mut self) -> Vec<Vec<Wave>> {
-        let hosts = self.hosts.iter();
-        self.alone = hosts
-            .map(|host| (*host, self.planner.alone(*host)))
-            .collect();
+        for host in &self.hosts {
+            self.alone
+                .entry(*host)
+                .or_insert_with(|| self.planner.alone(*host));
+        }
         let Some(found) = self.largest_proved() else {
             return vec![self.of_at_most(1)];
         };

@@ -18,6 +18,7 @@ pub mod bands;
 mod confirm;
 mod crossing;
 mod elsewhere;
+mod events;
 mod explain;
 mod grouping;
 mod leaving;
@@ -25,19 +26,20 @@ mod limits;
 mod moments;
 mod places;
 mod regroup;
+mod remaining;
 mod returning;
 mod services;
 mod sharing;
 mod simulate;
+mod update;
 mod wave;
 mod way;
 
-use std::cmp::Reverse;
 use std::time::Duration;
 
 use super::Environment;
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::model::{FailureUnit, Plan};
+use crate::model::Plan;
 use crate::placement::Refutation;
 use crate::settings::ranges::{Case, Unsure};
 use crate::settings::{Effort, OperationsInForce};
@@ -52,6 +54,8 @@ pub use returning::{Stuck, stuck_without_return};
 #[doc(hidden)]
 pub use services::spare_nodes;
 pub use services::{ServiceOutage, service_outages};
+#[doc(hidden)]
+pub use update::{explain_waves, parallel_update, rolling_update};
 pub use way::{Way, WhyDown, WhyQuick};
 
 /// Migrations at once that are looked at even where the limit is lower.
@@ -230,81 +234,8 @@ pub fn patch_night(
     effort: Effort,
 ) -> PatchNight {
     let hosts = OperationsInForce::of(plan).hosts_at_once.value;
-    rolling_update(plan, cluster, placement, hosts, &|_, _, _| None, effort)
-}
-
-/// [`patch_night`] with waves of at most `hosts_at_once` hosts, each confirmed by `check`. Without that number, waves
-/// are as large as is proved to be as safe as one host at a time.
-#[doc(hidden)]
-pub fn rolling_update(
-    plan: &Plan,
-    cluster: &Cluster,
-    placement: &Placement,
-    hosts_at_once: Option<u32>,
-    check: WaveCheck,
-    effort: Effort,
-) -> PatchNight {
-    let operations = OperationsInForce::of(plan);
-    let planner = wave::Planner::of(cluster, placement, effort);
-    let single = (cluster.failure_unit != FailureUnit::Host)
-        .then(|| Cluster::failing_by(plan, FailureUnit::Host));
-    let by_host = single.as_ref();
-    let by_host = by_host.map(|cluster| wave::Planner::of(cluster, placement, effort));
-    let limits = Limits::of(plan);
-    let ways = way::Ways::of(plan, cluster, &Case::LIKELY);
-    let services = services::Services::of(plan, &planner, &ways, limits.at_once);
-    let mut grouping = grouping::Grouping::of(&planner, by_host.as_ref(), &services);
-    let mut nights = match hosts_at_once {
-        Some(0 | 1) => Vec::new(),
-        _ => grouping.safe(),
-    };
-    if let Some(most) = hosts_at_once {
-        nights
-            .retain(|waves| waves.iter().map(|wave| wave.hosts.len()).max() == Some(most as usize));
-        if nights.is_empty() {
-            grouping.are_fewest = false;
-            nights.push(grouping.of_at_most(most));
-        }
-    }
-    let patch = Some(patch_time(&operations, &Case::LIKELY));
-    let played = nights.into_iter().map(|waves| {
-        let waves: Vec<Wave> = waves
-            .into_iter()
-            .map(|wave| planner.confirm(wave, check))
-            .collect();
-        let work = simulate::Work {
-            cluster,
-            placement,
-            waves: &waves,
-            patch,
-            limits,
-        };
-        let (schedule, by_concurrency) = fastest(&work, &ways);
-        PatchNight {
-            hosts_at_once: waves.iter().map(|wave| wave.hosts.len()).max().unwrap_or(0) as u32,
-            are_fewest: grouping.are_fewest,
-            schedule,
-            by_concurrency,
-            limits,
-            waves,
-        }
-    });
-    let cost = |night: &PatchNight| {
-        (
-            Reverse(night.tolerates()),
-            night.schedule.downtime(),
-            night.schedule.total,
-        )
-    };
-    let best = played.min_by_key(cost);
-    best.unwrap_or_else(|| PatchNight {
-        waves: Vec::new(),
-        hosts_at_once: 0,
-        are_fewest: false,
-        schedule: Schedule::default(),
-        by_concurrency: Vec::new(),
-        limits,
-    })
+    let update = rolling_update(plan, cluster, placement, hosts, &|_, _, _| None, effort);
+    explain_waves(cluster, placement, update, effort)
 }
 
 /// Whether one more failure is proved survivable during every wave, with the schedule's placements.
@@ -342,7 +273,7 @@ pub fn drain_host(
         &planner,
         &ways,
         Limits::of(plan),
-        planner.wave(&[host]),
+        single_wave(&planner, host),
         at_once,
     )
 }
@@ -373,11 +304,19 @@ pub fn drain_each_with(
     let hosts = cluster.hosts_in_service();
     let wave = |host: HostIndex| {
         let known = known.iter().find(|wave| wave.hosts == [host]);
-        known.cloned().unwrap_or_else(|| planner.wave(&[host]))
+        known
+            .cloned()
+            .unwrap_or_else(|| single_wave(&planner, host))
     };
     hosts
         .map(|host| drain(&planner, &ways, limits, wave(host), at_once))
         .collect()
+}
+
+fn single_wave(planner: &wave::Planner, host: HostIndex) -> Wave {
+    let mut wave = planner.wave(&[host]);
+    planner.explain(&mut wave);
+    wave
 }
 
 fn drain(

@@ -46,18 +46,21 @@ impl Places {
     }
 
     /// Whether one more may begin to leave a host.
+    #[inline]
     pub(super) fn may_begin(&self, host: usize) -> bool {
         let taken = self.of(self.first);
         taken.is_free(host, taken.leaving[host])
     }
 
     /// Whether one more may begin to enter a host.
+    #[inline]
     pub(super) fn may_receive(&self, host: usize) -> bool {
         let taken = self.of(self.first);
         taken.is_free(host, taken.entering[host])
     }
 
     /// Whether there is one of these on both hosts.
+    #[inline]
     pub(super) fn are_free(&self, held: Holds, from: HostIndex, to: HostIndex) -> bool {
         let (taken, from, to) = (self.of(held), from.position(), to.position());
         taken.is_free(from, taken.leaving[from]) && taken.is_free(to, taken.entering[to])

@@ -101,10 +101,6 @@ impl Progress {
         }
         self.end
     }
-
-    pub(super) fn ends_at(&self, time: u128) -> bool {
-        self.end == time
-    }
 }
 
 /// Microseconds, or millionths of bytes.

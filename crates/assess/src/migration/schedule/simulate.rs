@@ -15,10 +15,12 @@
 //!    wave starts when all have returned and storage has resynchronized.
 
 use std::cell::OnceCell;
+use std::rc::Rc;
 use std::time::Duration;
 
+use super::events::Events;
 use super::places::{Holds, Places};
-use super::sharing::{Passage, Progress, Users, micros, work_of};
+use super::sharing::{Passage, micros, work_of};
 use super::way::{Moving, RESUME, Ways};
 use super::{Lane, Limits, Schedule, Step, Wave, Way, WhyDown};
 use crate::base::sorting::sort_by_key;
@@ -56,10 +58,10 @@ pub(super) fn play(work: &Work, ways: &Ways, at_once: u32) -> Schedule {
         senders: Vec::new(),
         places: Places::new(hosts, at_once, &work.limits),
         prepared: Vec::new(),
+        blocked: 0,
         to_leave: vec![0; hosts],
         to_return: vec![0; hosts],
-        active: Vec::new(),
-        users: Users::none(hosts),
+        active: Events::new(hosts),
         may_start: true,
         patching: Vec::new(),
         down: Vec::new(),
@@ -99,7 +101,7 @@ struct Active {
     job: Job,
     /// Position of the VM that moves now.
     vm: usize,
-    moving: Moving,
+    moving: Rc<Moving>,
     stage: usize,
     start: u64,
     /// From when until when it was one of the migrations at once.
@@ -110,7 +112,7 @@ struct Player<'a> {
     work: &'a Work<'a>,
     ways: &'a Ways<'a>,
     /// How each shape moves, of those that do: a drain moves few.
-    moving: Vec<OnceCell<Option<Moving>>>,
+    moving: Vec<OnceCell<Option<Rc<Moving>>>>,
     at_once: u32,
     /// The units of each host.
     at_home: Vec<Vec<UnitIndex>>,
@@ -124,12 +126,12 @@ struct Player<'a> {
     places: Places,
     /// What is prepared, and waits for its place.
     prepared: Vec<Active>,
+    /// How many of those are known to have no free slot.
+    blocked: usize,
     /// Units of each host that have not left, or have not come home.
     to_leave: Vec<u32>,
     to_return: Vec<u32>,
-    /// The jobs are boxed, because every event shifts this list.
-    active: Vec<(Progress, Box<Active>)>,
-    users: Users,
+    active: Events<Active>,
     /// Whether a job may be able to start that could not at the last event.
     may_start: bool,
     /// Hosts that are being patched, and until when.
@@ -162,12 +164,13 @@ impl Player<'_> {
         for host in &wave.hosts {
             self.patch_if_empty(*host);
         }
+        let mut ended = Vec::new();
         loop {
             self.start_waiting(wave);
             if self.active.is_empty() && self.patching.is_empty() {
                 break;
             }
-            self.advance();
+            self.advance(&mut ended);
             self.finish_patches(wave);
         }
         self.now = self.now.max(self.all_started);
@@ -209,10 +212,12 @@ impl Player<'_> {
         (!all_move).then_some(WhyDown::CannotMove)
     }
 
-    fn moving_of(&self, vm: VmIndex) -> Option<Moving> {
+    fn moving_of(&self, vm: VmIndex) -> Option<Rc<Moving>> {
         let shape = self.ways.shape(vm);
         let moving = self.moving.get(shape)?;
-        *moving.get_or_init(|| self.ways.sharing(shape, self.at_once))
+        moving
+            .get_or_init(|| self.ways.sharing(shape, self.at_once).map(Rc::new))
+            .clone()
     }
 
     /// Starts what the limits allow: first what is prepared.
@@ -220,7 +225,9 @@ impl Player<'_> {
         if !std::mem::take(&mut self.may_start) {
             return;
         }
-        let (mut at, mut unseen) = (0, self.prepared.len());
+        // Jobs that found no slot before need not be tried until one is released.
+        let mut at = std::mem::replace(&mut self.blocked, usize::MAX);
+        let mut unseen = self.prepared.len() - at;
         while unseen > 0 {
             unseen -= 1;
             let job = &self.prepared[at].job;
@@ -237,6 +244,7 @@ impl Player<'_> {
             }
             self.next_stage(one);
         }
+        self.blocked = self.blocked.min(at);
         let (mut position, mut is_open) = (0, self.has_free_slot(wave));
         while is_open && let Some(&host) = self.senders.get(position) {
             while let Some(next) = self.next_of(host) {
@@ -268,6 +276,9 @@ impl Player<'_> {
     }
 
     fn hold(&mut self, job: &mut Job, new: Holds) {
+        if job.holds == Holds::Place {
+            self.blocked = 0;
+        }
         self.may_start |= job.holds != Holds::Nothing;
         (self.places).exchange(&mut job.holds, new, job.from, job.to);
     }
@@ -300,10 +311,7 @@ impl Player<'_> {
     }
 
     fn activate(&mut self, one: Active) {
-        let passage = one.passage();
-        self.users.count(&passage, true);
-        self.active
-            .push((Progress::new(passage, self.now), Box::new(one)));
+        self.active.start(one.passage(), self.now, one);
     }
 
     /// A unit has moved.
@@ -318,20 +326,16 @@ impl Player<'_> {
         }
     }
 
-    /// Goes on to the next event.
-    fn advance(&mut self) {
-        let patched = self.patching.iter().map(|(until, _)| u128::from(*until));
-        let mut next = patched.min().unwrap_or(u128::MAX);
-        for (progress, _) in &mut self.active {
-            next = next.min(progress.update(&self.users, self.now));
-        }
-        self.now = u64::try_from(next).unwrap_or(u64::MAX);
-        let done = self
-            .active
-            .extract_if(.., |(progress, _)| progress.ends_at(next));
-        for (progress, one) in done.collect::<Vec<_>>() {
-            self.users.count(&progress.passage, false);
-            self.next_stage(*one);
+    /// Goes on to the next event. `ended` is an empty buffer.
+    fn advance(&mut self, ended: &mut Vec<Active>) {
+        let patched = self.patching.first().map(|(until, _)| *until).into_iter();
+        self.now = patched
+            .chain(self.active.next_end(self.now))
+            .min()
+            .unwrap_or(u64::MAX);
+        ended.extend(std::iter::from_fn(|| self.active.pop_ended(self.now)));
+        for one in ended.drain(..) {
+            self.next_stage(one);
         }
     }
 
@@ -446,6 +450,10 @@ impl Player<'_> {
     /// Orders the VMs of hosts home that are patched.
     fn finish_patches(&mut self, wave: &Wave) {
         let now = self.now;
+        // All patches take equally long, so the first one ends first.
+        if self.patching.first().is_none_or(|(until, _)| *until > now) {
+            return;
+        }
         let ready: Vec<HostIndex> = self
             .patching
             .iter()

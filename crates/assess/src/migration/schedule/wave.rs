@@ -9,10 +9,12 @@
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
+use std::rc::Rc;
 
 use super::moments::moments;
+use super::remaining::Remaining;
 use super::{Doubt, Short, Wave, WhyDown};
-use crate::cluster::{Cluster, HostIndex, Kind, KindIndex, Placement, Size, UnitIndex};
+use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
 use crate::packing::bounds::Reason;
 use crate::placement::{self, Answer, Refutation};
 use crate::settings::Effort;
@@ -41,6 +43,10 @@ pub(super) struct Planner<'a> {
     is_sound: bool,
     /// The attempts for each host alone, which several questions need.
     single: Vec<OnceCell<Vec<Attempt>>>,
+    /// The state from which that of each wave is derived. `None`: it is not legal, or CPU types restrict moves.
+    before: Option<PlacementState<'a>>,
+    remaining: Remaining,
+    remaining_known: Remaining,
 }
 
 /// The greatest number of failures that are looked at one by one.
@@ -57,7 +63,7 @@ pub(super) struct Target {
 
 impl Target {
     /// One number of failures for both.
-    fn all(failures: u32) -> Target {
+    pub(super) fn all(failures: u32) -> Target {
         Target {
             room: failures,
             ground: failures,
@@ -88,11 +94,21 @@ impl<'a> Planner<'a> {
             ..effort
         };
         let staying = cluster.staying_with_processors(placement);
+        let (before, is_sound) = match &staying {
+            Cow::Borrowed(_) => {
+                let (state, is_legal) = prepared(cluster, placement);
+                (is_legal.then_some(state), is_legal)
+            }
+            Cow::Owned(restricted) => (None, prepared(restricted, placement).1),
+        };
         Planner {
+            before,
+            remaining: Remaining::default(),
+            remaining_known: Remaining::default(),
             placement,
             ground: QuorumAndStorage::of(cluster),
             effort,
-            is_sound: is_legal_here(&PlacementState::new(&staying, placement)),
+            is_sound,
             cluster: staying,
             known: cluster,
             single: vec![OnceCell::new(); cluster.hosts.len()],
@@ -167,36 +183,34 @@ impl<'a> Planner<'a> {
     /// What happens while these hosts are out.
     pub(super) fn wave(&self, hosts: &[HostIndex]) -> Wave {
         let (rest, down) = self.without(hosts);
-        match self.prove(hosts, &rest, &down, Target::all(self.cluster.failures)) {
-            Some(wave) => wave,
-            None => self.unproved(hosts, &rest, &down),
+        let target = Target::all(self.cluster.failures);
+        let attempts = self.attempts(hosts, &rest, &down);
+        match self.firmest(&rest, &attempts, &down) {
+            Some((attempt, failures))
+                if failures == target.room && self.may_reach(hosts, &rest, target) =>
+            {
+                self.reached(hosts, &down, target, attempt.clone())
+            }
+            firmest => self.unproved(hosts, &attempts, firmest, &down),
         }
     }
 
     /// The cluster without these hosts, and the units that no other host may run.
-    pub(super) fn without(&self, hosts: &[HostIndex]) -> (Cluster, Vec<UnitIndex>) {
-        self.rest_of(&self.cluster, hosts)
+    pub(super) fn without(&self, hosts: &[HostIndex]) -> (Rc<Cluster>, Vec<UnitIndex>) {
+        self.remaining.without(&self.cluster, self.placement, hosts)
     }
 
-    fn rest_of(&self, cluster: &Cluster, hosts: &[HostIndex]) -> (Cluster, Vec<UnitIndex>) {
-        let mut rest = cluster.clone();
-        rest.apart.clear();
-        for host in hosts {
-            let host = &mut rest.hosts[*host];
-            host.in_service = false;
-            host.capacity = Size::ZERO;
-        }
-        for unit in &mut rest.failure_units {
-            unit.hosts.retain(|host| !hosts.contains(host));
-        }
-        rest.failure_units.retain(|unit| !unit.hosts.is_empty());
-        let bound = rest.unit_indices().filter(|unit| {
-            let claim = &rest.kind_of(*unit).running;
-            self.is_on(*unit, hosts) && !rest.hosts_in_service().any(|h| rest.is_allowed(claim, h))
-        });
-        let down: Vec<UnitIndex> = bound.collect();
-        stop(&mut rest, &down);
-        (rest, down)
+    /// The state of a placement on the remaining hosts, and whether it is complete and legal.
+    pub(super) fn state<'b>(
+        &'b self,
+        rest: &'b Cluster,
+        placement: &'b Placement,
+    ) -> (PlacementState<'b>, bool) {
+        let drained = self
+            .before
+            .as_ref()
+            .and_then(|state| state.drained(rest, placement));
+        drained.unwrap_or_else(|| prepared(rest, placement))
     }
 
     pub(super) fn is_on(&self, unit: UnitIndex, hosts: &[HostIndex]) -> bool {
@@ -276,10 +290,12 @@ impl<'a> Planner<'a> {
             placement.0[*unit] = Some(any);
         }
         let joined = self.joined(rest, &placement, down);
-        let rest = joined.as_ref().unwrap_or(rest);
-        let situation = PlacementState::new(rest, &placement);
+        let (situation, is_legal) = match &joined {
+            Some(joined) => prepared(joined, &placement),
+            None => self.state(rest, &placement),
+        };
         let failures = failures.min(rest.failure_units.len() as u32);
-        if !is_legal_here(&situation) {
+        if !is_legal {
             return Verdict::Fails;
         }
         survival::survives(&situation, failures, self.effort)
@@ -316,9 +332,13 @@ impl<'a> Planner<'a> {
 
     /// The way after which most failures are survived, or else the one that leaves least over, and
     /// what is known about it.
-    fn unproved(&self, hosts: &[HostIndex], rest: &Cluster, down: &[UnitIndex]) -> Wave {
-        let attempts = self.attempts(hosts, rest, down);
-        let firmest = self.firmest(rest, &attempts, down);
+    fn unproved(
+        &self,
+        hosts: &[HostIndex],
+        attempts: &[Attempt],
+        firmest: Option<(&Attempt, u32)>,
+        down: &[UnitIndex],
+    ) -> Wave {
         let tolerates = firmest.and_then(|(_, room)| Some(room.min(self.firm_ground(hosts)?)));
         let least = || attempts.iter().min_by_key(|one| one.left_over.len());
         let Some(attempt) = firmest.map(|(attempt, _)| attempt).or_else(least) else {
@@ -394,11 +414,21 @@ impl<'a> Planner<'a> {
         Some(best)
     }
 
-    /// What speaks against this number of failures while these hosts are out.
+    /// Finds out whether another placement would tolerate one more failure. This search is too slow for trial waves.
+    pub(super) fn explain(&self, wave: &mut Wave) {
+        if wave.doubt == Some(Doubt::Undecided) && wave.concern.is_none() {
+            let (rest, _) = self
+                .remaining_known
+                .without(self.known, self.placement, &wave.hosts);
+            wave.doubt = Some(self.doubt(&rest, wave.first_unproved().min(self.cluster.failures)));
+        }
+    }
+
+    /// What rules out this number of failures while these hosts are out. Capacity is left to [`Planner::explain`].
     pub(super) fn doubts(&self, hosts: &[HostIndex], failures: u32) -> Doubt {
         match (self.short(hosts, failures), self.is_sound) {
             (Some((cause, short)), _) => Doubt::Ground(cause, short),
-            (None, true) => self.doubt(&self.rest_of(self.known, hosts).0, failures),
+            (None, true) => Doubt::Undecided,
             (None, false) => Doubt::NotSoundBefore,
         }
     }
@@ -445,7 +475,7 @@ impl<'a> Planner<'a> {
         }
     }
 
-    /// A proof without the kind that only the cluster without the wave has ([`stop`]): what is shut
+    /// A proof without the kind that only the cluster without the wave has: what is shut
     /// down needs nothing, so it proves nothing.
     fn about_known(&self, mut refutation: Refutation) -> Refutation {
         if let Reason::Prices(proof) = &mut refutation.reason {
@@ -462,19 +492,9 @@ fn leaves_any(rest: &Cluster, failures: u32) -> bool {
     failures == 0 || (failures as usize) < rest.failure_units.len()
 }
 
-/// Whether no host carries more than it has room for, or what it must not.
-fn is_legal_here(situation: &PlacementState) -> bool {
-    situation.homeless.is_empty() && situation.is_legal()
-}
-
-/// Units that are shut down need nothing.
-fn stop(cluster: &mut Cluster, down: &[UnitIndex]) {
-    if down.is_empty() {
-        return;
-    }
-    let nothing = KindIndex(cluster.kinds.len() as u32);
-    cluster.kinds.push(Kind::default());
-    for unit in down {
-        cluster.units[*unit].kind = nothing;
-    }
+/// The state of a placement, and whether it is complete and legal.
+fn prepared<'a>(cluster: &'a Cluster, placement: &'a Placement) -> (PlacementState<'a>, bool) {
+    let state = PlacementState::new(cluster, placement);
+    let is_legal = state.homeless.is_empty() && state.is_legal();
+    (state, is_legal)
 }

@@ -154,12 +154,12 @@ impl There {
             problems,
             policy,
             answers,
-        } = analysis.assessment().clone();
-        let answers = answers?;
-        let text = verdict(&answers, &answers.levels);
+        } = analysis.assessment();
+        let answers = answers.as_ref()?;
+        let text = verdict(answers, &answers.levels);
         Some(There {
             status: text.status,
-            headroom: headroom(&answers, probe(&plan, &policy)).number,
+            headroom: headroom(answers, probe(&plan, policy)).number,
             migration: slowest(&answers.migration),
             rules: own_rules(analysis),
             text,
@@ -167,7 +167,7 @@ impl There {
             more_vms: (answers.headroom.at_least, answers.headroom.at_most),
             takeaway: migration::takeaway(&plan, &answers.migration),
             plan,
-            problems,
+            problems: problems.clone(),
         })
     }
 

@@ -16,7 +16,7 @@ pub(crate) mod votes;
 use headroom::assess::Answers;
 use headroom::cluster::HostIndex;
 use headroom::migration::schedule::{
-    HostSchedule, PatchNight, Schedule, drain_host, rolling_update,
+    HostSchedule, PatchNight, Schedule, drain_host, explain_waves, rolling_update,
 };
 use headroom::migration::{Environment, goodput};
 use headroom::model::{Plan, PlatformId};
@@ -28,12 +28,18 @@ use test_support::plain::{answers, plain};
 
 pub(crate) fn night(plan: &Plan, answers: &Answers) -> PatchNight {
     // Without a number in the plan, this is the parallel option.
-    rolling_update(
+    let update = rolling_update(
         plan,
         &answers.cluster,
         &answers.placement,
         plan.operations.hosts_at_once,
         &|_, _, _| None,
+        Effort::INTERACTIVE,
+    );
+    explain_waves(
+        &answers.cluster,
+        &answers.placement,
+        update,
         Effort::INTERACTIVE,
     )
 }

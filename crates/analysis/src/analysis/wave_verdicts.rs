@@ -1,0 +1,189 @@
+//! The verdict for the cluster during each wave of a rolling update.
+//!
+//! The first wave is assessed like any other recommendation. Later waves update that result in place, unless a move
+//! changes more than a VM's host, as it does for replicas.
+
+use std::cell::Cell;
+
+use crate::advice::recommendation::difference::moves_to;
+use crate::advice::recommendation::{Change, Recommendation};
+use crate::assess::Answers;
+use crate::assess::checks::Summary;
+use crate::base::problem::Problem;
+use crate::cluster::{HostIndex, Placement, PlanRules, Vm};
+use crate::model::{HostState, Plan, VmGroup};
+use crate::packing::budget;
+use crate::settings::Effort;
+use crate::settings::storage_memory::is_controller;
+
+pub(super) struct WaveVerdicts<'a> {
+    plan: &'a Plan,
+    answers: &'a Answers,
+    effort: Effort,
+    /// Whether nothing in the plan's rules depends on where its VMs run.
+    is_relocatable: bool,
+    /// The last wave in which all VMs ran.
+    previous: Cell<Option<Box<Recommendation>>>,
+}
+
+impl<'a> WaveVerdicts<'a> {
+    pub(super) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
+        let is_relocatable = plan.pacemaker.is_none()
+            && answers.cluster.apart.is_empty()
+            && PlanRules::of(plan)
+                .merged_place_affinity()
+                .iter()
+                .all(Option::is_none);
+        WaveVerdicts {
+            plan,
+            answers,
+            effort,
+            is_relocatable,
+            previous: Cell::new(None),
+        }
+    }
+
+    /// The verdict for this number of failures, while these hosts are off and the VMs are in this placement.
+    pub(super) fn summary(
+        &self,
+        hosts: &[HostIndex],
+        placement: &Placement,
+        failures: u32,
+    ) -> Result<Summary, Problem> {
+        if !self.is_relocatable || placement.0.contains(&None) {
+            return Ok(self.assess(hosts, placement, failures)?.summary);
+        }
+        let updated = self
+            .previous
+            .take()
+            .and_then(|previous| self.update(previous, hosts, placement, failures));
+        let result =
+            updated.map_or_else(|| self.assess(hosts, placement, failures).map(Box::new), Ok)?;
+        let summary = result.summary.clone();
+        self.previous
+            .set((result.answers.placement == *placement).then_some(result));
+        Ok(summary)
+    }
+
+    fn assess(
+        &self,
+        hosts: &[HostIndex],
+        placement: &Placement,
+        failures: u32,
+    ) -> Result<Recommendation, Problem> {
+        let cluster = &self.answers.cluster;
+        // A VM that is shut down stays on its host.
+        let homes = placement
+            .0
+            .iter()
+            .zip(&self.answers.placement.0)
+            .map(|(during, before)| during.or(*before));
+        let mut changes = moves_to(self.plan, cluster, &Placement(homes.collect()));
+        changes.extend(hosts.iter().map(|host| Change::PowerOff {
+            host: cluster.host_name(*host),
+        }));
+        changes.push(Change::Set {
+            key: "policy.tolerate".to_owned(),
+            value: failures.to_string(),
+        });
+        Recommendation::checked(self.plan, changes, self.effort)
+    }
+
+    /// Turns the result for another wave into that for this one. `None`: it must be assessed from the start.
+    fn update(
+        &self,
+        mut result: Box<Recommendation>,
+        hosts: &[HostIndex],
+        placement: &Placement,
+        failures: u32,
+    ) -> Option<Box<Recommendation>> {
+        let (plan, cluster) = (&mut result.plan, &result.answers.cluster);
+        for host in cluster.host_indices() {
+            let group = &mut plan.hosts[cluster.host(host).group];
+            group.state = if hosts.contains(&host) {
+                (group.count == 1).then_some(HostState::Offline)?
+            } else {
+                self.plan.hosts[self.answers.cluster.host(host).group].state
+            };
+        }
+        for (unit, host) in cluster
+            .units
+            .iter()
+            .zip(&placement.0)
+            .filter(|(unit, host)| unit.home != **host)
+        {
+            for vm in unit.vms.iter().map(|vm| &cluster.vms[*vm]) {
+                set_host(&mut plan.vms[vm.group], vm, cluster.host_name((*host)?))?;
+            }
+        }
+        plan.policy.tolerate = Some(failures);
+        budget::trial(|| {
+            result
+                .answers
+                .relocate(&result.plan, placement, self.effort)
+        });
+        result.summary = result.answers.summary();
+        Some(result)
+    }
+}
+
+/// Moves one VM of a group. `None`: that also changes its allowed hosts or a host's reserve.
+fn set_host(group: &mut VmGroup, vm: &Vm, host: String) -> Option<()> {
+    if group.host_bound || !group.copies_on.is_empty() || is_controller(&group.name) {
+        return None;
+    }
+    if group.current_hosts.len() != group.count as usize {
+        let each = (0..group.count)
+            .map(|member| group.current_host(member).unwrap_or_default().to_owned());
+        group.current_hosts = each.collect();
+    }
+    group.current_hosts[vm.member as usize] = host;
+    Some(())
+}
+
+#[cfg(test)]
+mod tests {
+    use test_support::valid_plans::valid_plan;
+
+    use super::*;
+    use crate::assess::assess;
+    use crate::migration::schedule::patch_night;
+
+    #[test]
+    fn an_updated_wave_has_the_verdict_of_a_new_assessment() {
+        let (effort, mut updates) = (Effort::INTERACTIVE, 0);
+        for seed in 0..400 {
+            let plan = valid_plan(seed);
+            let Some(answers) = assess(&plan, effort).answers else {
+                continue;
+            };
+            let verdicts = WaveVerdicts::new(&plan, &answers, effort);
+            let waves = patch_night(&plan, &answers.cluster, &answers.placement, effort).waves;
+            for (wave, failures) in waves.iter().zip([1, 1, 2].into_iter().cycle()) {
+                let Ok(expected) = verdicts.assess(&wave.hosts, &wave.placement, failures) else {
+                    continue;
+                };
+                assert_eq!(
+                    verdicts.summary(&wave.hosts, &wave.placement, failures),
+                    Ok(expected.summary),
+                    "seed {seed}"
+                );
+                // An update keeps the changes of the wave that was assessed.
+                let kept = verdicts.previous.take();
+                if let Some(kept) = kept
+                    .as_ref()
+                    .filter(|kept| kept.answers.placement == wave.placement)
+                {
+                    updates += usize::from(kept.changes != expected.changes);
+                    assert_eq!(kept.answers.levels, expected.answers.levels, "seed {seed}");
+                    assert_eq!(
+                        kept.answers.restart, expected.answers.restart,
+                        "seed {seed}"
+                    );
+                }
+                verdicts.previous.set(kept);
+            }
+        }
+        assert!(updates >= 100, "{updates}");
+    }
+}
