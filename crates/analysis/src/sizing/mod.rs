@@ -18,6 +18,7 @@ mod needs;
 mod request;
 mod restart;
 mod search;
+mod soft_rules;
 mod split;
 mod storage;
 mod template;
@@ -39,6 +40,7 @@ use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::{counts, running_memory};
 use crate::model::platform::Platform;
 use crate::model::{Plan, PlatformId, PlatformVersion};
+use crate::packing::budget;
 use crate::settings::{Effort, PolicyInForce};
 use crate::units::{DiskSpace, Memory};
 use errors::invalid;
@@ -136,8 +138,11 @@ pub fn size_with_progress(
         for (at, &host) in request.hosts.iter().enumerate() {
             let details = request.host_details.get(at).copied().unwrap_or_default();
             let template = Template::new(&workload, request, key, host, details);
-            let design =
-                template.and_then(|template| Design::new(template, &workload, request, effort));
+            let design = template.and_then(|template| {
+                budget::within(budget::verdict_limit(effort), || {
+                    Design::new(template, &workload, request, effort)
+                })
+            });
             options.push(SizingOption {
                 platform,
                 version,

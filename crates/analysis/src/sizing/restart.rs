@@ -12,7 +12,7 @@ use crate::settings::PolicyInForce;
 use crate::units::{count, shown};
 
 /// Assumption: a larger soft rule only spreads its VMs, and is no reason to buy a host for each.
-const MAX_SOFT_RULE_HOSTS: u64 = 4;
+pub(super) const MAX_SOFT_RULE_HOSTS: u64 = 4;
 
 /// The hosts with which the largest VM restarts in any placement and order, and the reason.
 ///

@@ -43,7 +43,7 @@ impl Skeleton {
 
     fn on(&mut self, hosts: u32) -> Option<QuorumAndStorage> {
         self.plan.hosts.first_mut()?.count = hosts;
-        Some(QuorumAndStorage::of(&validate::check(&self.plan).cluster?))
+        Some(QuorumAndStorage::of(&validate::cluster(&self.plan)?))
     }
 
     pub fn pool(&mut self, hosts: u32) -> Option<Pool> {

@@ -77,11 +77,12 @@ impl Template {
             min_hosts: None,
             platform_vm: None,
         };
+        let notes = super::soft_rules::replace(&mut plan);
         let mut template = Template {
             plan,
             goal,
             parameters: Vec::new(),
-            notes: Vec::new(),
+            notes,
         };
         template.set_storage(request, details)?;
         template.set_disk_space(request);

@@ -1,12 +1,15 @@
-//! Runs all checks on one host count, with the VMs spread evenly.
+//! Runs all checks on one host count, with the VMs spread evenly. The bare minimum may need another placement.
 
 use super::limit::{Limit, Resource};
 use super::storage::is_complete;
 use super::template::Goal;
+use crate::advice::change::placed;
 use crate::advice::recommendation::Recommendation;
 use crate::assess::checks::{Check, CheckState};
 use crate::base::problem::Problem;
 use crate::model::{CheckKind, Plan, Scheduler};
+use crate::packing::budget;
+use crate::placement::{self, Answer};
 use crate::scheduler::Evidence;
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
@@ -37,10 +40,25 @@ pub(super) struct Trial {
 }
 
 impl Trial {
-    /// Assesses a host count. If only the restart check objects, other scheduler modes are tried.
+    /// Assesses a host count.
     pub fn new(plan: &Plan, hosts: u32, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut plan = plan.clone();
         plan.hosts.iter_mut().for_each(|group| group.count = hosts);
+        let even = Trial::with_best_scheduler(plan.clone(), goal, effort)?;
+        let (summary, cluster) = (&even.checked.summary, &even.checked.answers.cluster);
+        if goal.has_margin || summary.state(CheckKind::Capacity).is_acceptable() {
+            return Ok(even);
+        }
+        match budget::trial(|| placement::plan(cluster, cluster.failures, effort)) {
+            Answer::Placed(found) => {
+                Trial::with_best_scheduler(placed(&plan, cluster, &found.placement), goal, effort)
+            }
+            _ => Ok(even),
+        }
+    }
+
+    /// If only the restart check objects, other scheduler modes are tried.
+    fn with_best_scheduler(mut plan: Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut best = Trial::assess(&plan, goal, effort)?;
         let is_restart_only = best
             .checked

@@ -22,13 +22,7 @@ pub(super) fn verify(
     gaps: &[ImportNote],
     effort: Effort,
 ) -> Result<Recommendation, Problem> {
-    if found.trial.has_too_many_failures() && gaps.is_empty() {
-        // The same checks on the same placement would only run out of steps again.
-        let mut verdict = found.trial.checked.clone();
-        verdict.plan = finished(&found.trial, gaps);
-        return Ok(verdict);
-    }
-    let verdict = |trial: &Trial| Recommendation::new(&finished(trial, gaps), Vec::new(), effort);
+    let verdict = |trial: &Trial| trial.checked.completed(&finished(trial, gaps), effort);
     let (first, hosts) = (verdict(&found.trial)?, found.hosts());
     let can_grow =
         found.trial.outcome == Outcome::Passes && hosts > 1 && hosts < max_hosts(&first.plan);

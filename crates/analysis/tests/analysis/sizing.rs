@@ -56,7 +56,7 @@ fn assert_passes(design: &Design) {
 /// vSphere has no quorum and admits VMs by reservation, so capacity alone sets the count.
 #[test]
 fn the_bare_minimum_agrees_with_the_oracle() {
-    let (mut limited_by_rules, mut proved) = (0, 0);
+    let mut limited_by_rules = 0;
     for seed in 0..60 {
         let mut random = Random::new(seed);
         let failures = 1 + random.below(5) as u32 / 4;
@@ -82,14 +82,10 @@ fn the_bare_minimum_agrees_with_the_oracle() {
         };
         let least = design.bare_minimum.unwrap();
         assert!(exists(least) && least <= design.hosts(), "seed {seed}");
-        // Otherwise only the even spread is known to fail.
-        if design.limit.is_proved {
-            assert!(!exists(least - 1), "seed {seed}: {:?}", design.limit);
-            proved += 1;
-        }
+        assert!(!exists(least - 1), "seed {seed}: {:?}", design.limit);
         limited_by_rules += usize::from(design.limit.resource == Resource::Rules);
     }
-    assert!(limited_by_rules > 0 && proved >= 40, "{proved}");
+    assert!(limited_by_rules > 0);
 }
 
 #[test]
@@ -165,17 +161,7 @@ fn every_design_passes_all_checks() {
             Effort::QUICK,
         );
         for option in sizing.iter().flat_map(|sizing| &sizing.options) {
-            let design = option.design.as_ref().unwrap();
-            if design.is_undecided {
-                // Pacemaker's result can depend on constraint scores, which a new plan does not have.
-                let open: Vec<_> = design.summary.concerns().collect();
-                assert!(
-                    open[0].finding.starts_with("Pacemaker's choice"),
-                    "{open:#?}"
-                );
-                continue;
-            }
-            assert_passes(design);
+            assert_passes(option.design.as_ref().unwrap());
             designs += 1;
         }
     }
@@ -202,4 +188,17 @@ fn each_resource_has_its_own_minimum() {
     let ceph = minimums(&plan);
     assert!(ceph.contains(&(Resource::Memory, 2)), "{ceph:?}");
     assert!(ceph.contains(&(Resource::Storage, 3)), "{ceph:?}");
+}
+
+#[test]
+fn soft_rules_on_pacemaker_are_replaced_and_named() {
+    let mut plan = vms(PlatformId::KvmPacemaker, &[(9, 8, 2)]);
+    plan.vms[0].anti_affinity = Some("web".to_owned());
+    plan.policy.anti_affinity_is_hard = Some(false);
+    let found = design(&plan, &request(256, 32));
+    assert_passes(&found);
+    let vms = &found.clusters[0].vms;
+    let separated = vms.iter().filter(|vm| vm.anti_affinity.is_some()).count();
+    assert_eq!((found.hosts(), vms.len(), separated), (5, 9, 4));
+    assert!(found.notes.iter().any(|note| note.contains("“web”")));
 }
