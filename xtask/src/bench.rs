@@ -6,7 +6,7 @@
 use crate::bindings::{self, Bindings};
 use crate::failure::{Failure, Outcome};
 use crate::process::{self, cargo, program};
-use crate::{dist, tools};
+use crate::{dist, js, tools};
 
 const PACKAGE: &str = "headroom-bench";
 const MODULE: &str = "headroom_bench";
@@ -20,6 +20,8 @@ pub enum Part {
     Packing,
     Ganeti,
     Migration,
+    /// Whole answers from the CLI and in a browser, side by side
+    Answers,
     /// The same questions in a browser, beside the page itself
     Browser,
     /// The page on a slow telephone
@@ -59,6 +61,12 @@ pub fn run(options: &Options) -> Outcome {
     if !native.is_empty() {
         println!("== Native ==");
         measure_natively(&native, options.full)?;
+    }
+    if options.wants(Part::Answers) {
+        println!("\n== Answers ==");
+        process::run(cargo().args(["build", "--release", "--package", "headroom-cli"]))?;
+        js::run()?;
+        in_browser("answers-bench.mjs")?;
     }
     if options.wants(Part::Page) {
         println!("\n== Web app ==");
