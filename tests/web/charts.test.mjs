@@ -1,7 +1,7 @@
 // Is every chart read with keys, with a pointer and with a finger? And can a plan be shown to a room full of people?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openPage, openView, servePage } from './harness.mjs';
+import { launchBrowser, openPage, openView, servePage } from './harness.mjs';
 
 test('a chart is read with the keyboard, a pointer and a finger, and nothing moves', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t, { hasTouch: true }), await servePage(t));
@@ -55,30 +55,5 @@ test('every chart has something to read, and says it in one place', async (t) =>
     const said = await page.getByRole('figure').filter({ has: page.locator('.read') }).locator('.readout').last().innerText();
     assert.doesNotMatch(said, /^Point at/, name);
   }
-  assert.deepEqual(problems, []);
-});
-
-test('a plan is presented slide by slide', async (t) => {
-  const { page, problems } = await openPage(await launchBrowser(t, { viewport: { width: 390, height: 844 } }), await servePage(t), { hash: '#/present' });
-  const slide = page.getByRole('status').getByText(/^\d of 6$/);
-  await page.getByRole('heading', { name: /Any 1 of 12 hosts can fail/ }).waitFor();
-  for (let number = 1; number <= 6; number += 1) {
-    assert.equal(await slide.innerText(), `${number} of 6`);
-    await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
-    assert.equal(await page.locator('.slides > section').filter({ visible: true }).count(), 1);
-    assert.equal(await page.getByRole('navigation', { name: 'Sections' }).count(), 0);
-    assert.deepEqual(await accessibilityProblems(page), [], `slide ${number}`);
-    assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= 390, `slide ${number}`);
-    await page.keyboard.press('PageDown');
-  }
-  await page.getByRole('button', { name: '← Previous' }).click();
-  await page.keyboard.press('ArrowLeft');
-  assert.equal(await slide.innerText(), '4 of 6');
-  assert.match(page.url(), /#\/present\/4$/);
-  await page.reload();
-  await appStarted(page);
-  assert.equal(await slide.innerText(), '4 of 6');
-  await page.keyboard.press('Escape');
-  await page.locator('#view.is-overview').waitFor();
   assert.deepEqual(problems, []);
 });

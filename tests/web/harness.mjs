@@ -223,16 +223,20 @@ export const ROUTES = {
   preview: [],
   short: [],
   report: [],
-  present: [],
   compare: [],
   clusters: [],
   start: [],
   new: [],
 };
 
+/** The view that contains each former one. */
+export const MERGED = {
+  present: 'short',
+};
+
 /** Opens a view by the key of its route, as editing the address would. The rest of the address stays. */
 export async function openView(page, key) {
-  if (!ROUTES[key]) throw new Error(`There is no route “${key}”.`);
+  if (!ROUTES[MERGED[key] ?? key]) throw new Error(`There is no route “${key}”.`);
   await page.evaluate((key) => {
     const parts = location.hash.slice(1).split('&').filter(Boolean);
     const at = parts.findIndex((part) => part.startsWith('/'));
@@ -297,7 +301,7 @@ export const partOf = (page, title) =>
   page.locator('main section').filter({ has: page.getByRole('heading', { name: title, exact: true }) }).last();
 
 /** The view of this route, as long as it is shown. */
-export const viewOf = (page, key) => page.locator(`#view.is-${key.replace('/', '-')}`);
+export const viewOf = (page, key) => page.locator(`#view.is-${(MERGED[key] ?? key).replace('/', '-')}`);
 
 /** Opens these details and waits for what is in them: the page draws it when it is asked for. */
 export async function openDetails(details) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { chooseFromMenu, launchBrowser, loadCore, openPage, ROUTES, repository, servePage, verdictOf, viewOf } from './harness.mjs';
+import { chooseFromMenu, launchBrowser, loadCore, MERGED, openPage, ROUTES, repository, servePage, verdictOf, viewOf } from './harness.mjs';
 
 const RELEASED = ['plan', 'hosts', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth',
   'readiness', 'rules', 'compare', 'clusters', 'short', 'report', 'present'];
@@ -13,7 +13,8 @@ test('every released address opens its view, under its section and tab', async (
   await viewOf(page, 'overview').waitFor();
   for (const key of [...RELEASED, 'present/3']) {
     await page.evaluate((view) => { location.hash = `/${view}`; }, key);
-    const route = key.split('/')[0];
+    const [first] = key.split('/');
+    const route = MERGED[first] ?? first;
     await viewOf(page, route).waitFor();
     if (ROUTES[route].length === 0) continue;
     const current = await page.locator('nav [aria-current=page]').allInnerTexts();

@@ -47,7 +47,7 @@ for (const [what, options, status, prepare] of [
         .map((element) => element.cloneNode().outerHTML));
       expect(scrolling.length === 0, `scrolls sideways: ${scrolling}`);
       const height = await page.evaluate(() => document.documentElement.scrollHeight);
-      expect(options.viewport.width < 1024 || key === 'present' || height <= options.viewport.height, `${height} pixels high`);
+      expect(options.viewport.width < 1024 || height <= options.viewport.height, `${height} pixels high`);
       const rows = await page.locator('main :is(tr, .row, .lane, .load-row)').count();
       expect(key === 'report' || rows <= 600, `${rows} rows`);
     }
@@ -160,8 +160,6 @@ test('2,000 actions of somebody who tries everything leave the page standing', a
     await page.keyboard.press('Escape');
     await page.waitForTimeout(200);
   }
-  // And it leaves the screens of a presentation.
-  await page.keyboard.press('Escape');
   await openView(page, 'overview');
   await page.waitForTimeout(2_000);
   assert.deepEqual(problems.filter((problem) => !/ERR_ABORTED|File chooser dialog/.test(problem)), []);

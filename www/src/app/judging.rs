@@ -21,7 +21,7 @@ const MAX_SEARCHES: usize = 2;
 #[hook]
 pub fn use_judging(model: &Model, dispatch: &Callback<Action>) {
     let clusters = model.clusters.as_ref();
-    let clusters = clusters.filter(|_| model.look.view == "clusters");
+    let clusters = clusters.filter(|_| model.route().key == "clusters");
     let unrated = clusters.map(Clusters::unrated).unwrap_or_default();
     let rated = clusters.filter(|_| unrated.is_empty());
     let mut unadvised = rated.map(Clusters::unadvised).unwrap_or_default();

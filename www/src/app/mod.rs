@@ -34,7 +34,7 @@ use crate::kit::how::About;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
 use crate::state::{self, Action, Notice, Offer, Start};
-use crate::views::routes::ROUTES;
+use crate::views::routes::shortcut;
 
 /// Reads what the page begins with, and then shows it in the place of what was drawn by the build.
 pub fn start() {
@@ -152,8 +152,8 @@ fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
             None => dispatch.emit(Action::open_text(&text, "the pasted text")),
         },
         Gesture::Go(letter) => {
-            if let Some(route) = ROUTES.iter().find(|route| route.letter == Some(letter)) {
-                dispatch.emit(Action::Look(address::look().with_view(route.key)));
+            if let Some(key) = shortcut(letter) {
+                dispatch.emit(Action::Look(address::look().with_view(key)));
             }
         }
         Gesture::NewVersion => {

@@ -64,7 +64,8 @@ fn check_view(view: &'static str, expect: &str) {
         start: Rc::new(start(view)),
     });
     assert!(page.contains(expect), "{view}: {page}");
-    let selected = format!("is-{}\"", view.replace('/', "-"));
+    let route = crate::views::routes::find(view).expect("a route");
+    let selected = format!("is-{}\"", route.key.replace('/', "-"));
     assert!(page.contains(&selected), "{view}: {page}");
 }
 

@@ -79,8 +79,6 @@ pub fn gestures(report: impl Fn(Gesture) + Clone + 'static) -> Vec<EventListener
                         None
                     }
                     letter if has_g => Some(Gesture::Go(letter)),
-                    // Where a VM is moved it has a meaning of its own.
-                    'p' if !event.default_prevented() => Some(Gesture::Go('e')),
                     _ => None,
                 }
             }
@@ -92,37 +90,6 @@ pub fn gestures(report: impl Fn(Gesture) + Clone + 'static) -> Vec<EventListener
         }),
         on("drop", dropped),
     ]
-}
-
-/// Reports the names of keys that nobody else has taken, outside of texts and dialogs, as long as the
-/// result lives; `true`: the key has done its work.
-pub fn keys(report: impl Fn(&str) -> bool + 'static) -> Option<EventListener> {
-    let window = web_sys::window()?;
-    let options = EventListenerOptions::enable_prevent_default();
-    Some(EventListener::new_with_options(
-        &window,
-        "keydown",
-        options,
-        move |event| {
-            let Some(key) = event.dyn_ref::<KeyboardEvent>() else {
-                return;
-            };
-            let is_with_others = key.ctrl_key() || key.meta_key() || key.alt_key();
-            let is_taken = event.default_prevented()
-                || is_with_others
-                || is_in_text(event)
-                || is_below_dialog();
-            // A blank presses a button.
-            let target = event
-                .target()
-                .and_then(|target| target.dyn_into::<HtmlElement>().ok());
-            let is_control = |target: HtmlElement| target.matches("button, a, summary") == Ok(true);
-            let presses = key.key() == " " && target.is_some_and(is_control);
-            if !is_taken && !presses && report(&key.key()) {
-                event.prevent_default();
-            }
-        },
-    ))
 }
 
 /// Reports that the page is about to be printed, as long as the result lives. What is drawn then is on paper.

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::kit::Dialog;
 use crate::views::routes::ROUTES;
 
-const OTHERS: [(&str, &str); 14] = [
+const OTHERS: [(&str, &str); 13] = [
     ("Ctrl+Z", "Undo"),
     ("Ctrl+Shift+Z", "Redo"),
     ("Ctrl+V", "Import the clipboard"),
@@ -23,7 +23,6 @@ const OTHERS: [(&str, &str); 14] = [
     ),
     ("Ctrl+D", "Copy the value from the cell above"),
     ("Esc", "Discard what you typed in a cell"),
-    ("P", "Start the presentation"),
     ("/", "Search the rows of this view"),
     ("?", "Show this list"),
 ];

@@ -41,14 +41,6 @@ pub enum Piece {
 }
 
 impl Answer {
-    /// The first chart, or else the first table.
-    pub fn picture(&self) -> Html {
-        let first = |is_it: fn(&&Piece) -> bool| self.pieces.iter().find(is_it);
-        let picture = first(|piece| matches!(piece, Piece::Picture(_)));
-        let shown = picture.or_else(|| first(|piece| matches!(piece, Piece::Table(_))));
-        shown.map(piece).unwrap_or_default()
-    }
-
     /// The headline and the first chart, with everything else folded.
     pub fn lead(&self) -> Html {
         let mut rest = self.pieces.clone();

@@ -37,6 +37,8 @@ pub enum FleetAction {
     Compare(Option<Shared<Baseline>>),
     /// Filters, sorts or searches the table.
     Table(TableState),
+    /// Replaces the settings of the client report.
+    Report(Vec<(String, String)>),
 }
 
 /// Clusters that were imported together.
@@ -58,6 +60,8 @@ pub struct Clusters {
     pub baseline: Option<Shared<Baseline>>,
     /// The filter, the search and the order of the table.
     pub table: TableState,
+    /// The title, the author and the sizings of the client report, as names and values.
+    pub report: Vec<(String, String)>,
 }
 
 /// One cluster of the fleet.
@@ -177,6 +181,7 @@ impl Clusters {
             switches: Vec::new(),
             baseline: None,
             table: TableState::default(),
+            report: Vec::new(),
         }
     }
 

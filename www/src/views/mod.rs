@@ -18,7 +18,6 @@ mod migration;
 mod overview;
 mod paper;
 mod placement;
-mod present;
 mod problems;
 pub mod readiness;
 pub mod routes;
@@ -34,7 +33,6 @@ use crate::page::{Page, to_input};
 use crate::plan;
 pub use fixes::proposal_banner;
 pub use problems::problems;
-use routes::PRESENT;
 
 type Draw = fn(Page<'_>) -> Html;
 
@@ -68,7 +66,6 @@ fn renderer(key: &str) -> Option<Draw> {
         "compare" => compare::compare,
         "short" => paper::short,
         "report" => paper::whole,
-        PRESENT => present::present,
         "start" => start::start,
         "new" => start::check_my_cluster,
         "preview" => fixes::preview,
@@ -87,7 +84,7 @@ pub fn draw(route: &routes::Route, page: Page<'_>) -> Html {
 mod tests {
     #[test]
     fn every_route_has_a_view() {
-        for route in &super::routes::ROUTES {
+        for route in super::routes::ROUTES {
             assert!(super::renderer(route.key).is_some(), "{}", route.key);
         }
     }

@@ -111,15 +111,17 @@ impl Route {
     }
 }
 
-/// The key of the presentation.
-pub const PRESENT: &str = "present";
+/// Former views: the released key, the key of the view with its content, and its shortcut.
+///
+/// The address keeps the released key, so that the view can lead with that content.
+pub const MERGED: &[(&str, &str, Option<char>)] = &[("present", "short", Some('e'))];
 
 /// Every view, in the order of the navigation.
-pub static ROUTES: [Route; 31] = {
+pub static ROUTES: &[Route] = {
     use Section::{
         Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
     };
-    [
+    &[
         Route::new("overview", Overview, "Overview").letter('o'),
         Route::new("hosts", Failover, "Host failures")
             .titled("Simulate")
@@ -278,7 +280,6 @@ pub static ROUTES: [Route; 31] = {
         Route::new("report", Report, "Full report")
             .heading("Report", "Every result, for printing or as a PDF.")
             .letter('w'),
-        Route::new(PRESENT, Report, "Presentation").letter('e'),
         Route::new("start", Start, "Start").standalone(),
         Route::new("new", Start, "Check my cluster")
             .heading(
@@ -291,13 +292,31 @@ pub static ROUTES: [Route; 31] = {
 
 /// The view with this key. A key may continue after a slash, as in `present/3`.
 pub fn find(key: &str) -> Option<&'static Route> {
-    let exact = |key: &str| ROUTES.iter().find(|route| route.key == key);
+    let exact = |key: &str| {
+        let merged = MERGED.iter().find(|(old, ..)| *old == key);
+        let key = merged.map_or(key, |(_, new, _)| new);
+        ROUTES.iter().find(|route| route.key == key)
+    };
     exact(key).or_else(|| exact(key.split('/').next()?))
+}
+
+/// Every key that an address can have, with its shortcut.
+fn keys() -> impl Iterator<Item = (&'static str, Option<char>)> {
+    let merged = MERGED.iter().map(|(key, _, letter)| (*key, *letter));
+    ROUTES
+        .iter()
+        .map(|route| (route.key, route.letter))
+        .chain(merged)
+}
+
+/// The key that a letter opens after “G”.
+pub fn shortcut(letter: char) -> Option<&'static str> {
+    keys().find_map(|(key, own)| (own == Some(letter)).then_some(key))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{ROUTES, find};
+    use super::{find, keys, shortcut};
 
     #[test]
     fn released_addresses_and_shortcuts_open_their_views() {
@@ -305,22 +324,18 @@ mod tests {
                         storage:t growth:g readiness:d rules:r compare:c clusters:k short:s \
                         report:w present:e";
         for (key, letter) in released.split(' ').filter_map(|pair| pair.split_once(':')) {
-            let route = find(key).expect(key);
-            assert_eq!((route.key, route.letter), (key, letter.chars().next()));
+            assert!(find(key).is_some(), "{key}");
+            assert_eq!(letter.chars().next().and_then(shortcut), Some(key));
         }
-        assert_eq!(find("present/3").map(|route| route.key), Some("present"));
+        assert_eq!(find("present/3").map(|route| route.key), Some("short"));
     }
 
     #[test]
     fn keys_and_shortcuts_are_unique() {
-        for (at, route) in ROUTES.iter().enumerate() {
-            for earlier in &ROUTES[..at] {
-                assert_ne!(route.key, earlier.key);
-                assert!(
-                    route.letter.is_none() || route.letter != earlier.letter,
-                    "{}",
-                    route.key
-                );
+        for (at, (key, letter)) in keys().enumerate() {
+            for earlier in keys().take(at) {
+                assert_ne!(key, earlier.0);
+                assert!(letter.is_none() || letter != earlier.1, "{key}");
             }
         }
     }

@@ -44,8 +44,6 @@ pub enum Part {
     Whole,
     /// The headline and the first chart. The rest is folded.
     Lead,
-    /// The headline, and the first chart or else the first table.
-    Picture,
 }
 
 /// The text for a topic that has no result.
@@ -126,6 +124,5 @@ fn content(known: &Answer, part: Part) -> Html {
     match part {
         Part::Whole => answer(known),
         Part::Lead => known.lead(),
-        Part::Picture => html! { <><p>{ &known.headline }</p>{ known.picture() }</> },
     }
 }

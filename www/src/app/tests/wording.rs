@@ -75,7 +75,6 @@ fn views_name_their_subject() {
     check_view("placement", "Adopt this placement");
     check_view("compare", "Compare");
     check_view("short", "Assumptions");
-    check_view("present", "1 of 6");
 }
 
 #[test]

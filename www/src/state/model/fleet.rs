@@ -48,6 +48,7 @@ impl Model {
                 }
             }
             (FleetAction::Table(table), Some(clusters)) => clusters.table = table,
+            (FleetAction::Report(report), Some(clusters)) => clusters.report = report,
             _ => {}
         }
     }

@@ -6,12 +6,11 @@ use super::sides::pending;
 use crate::kit::{sends, status_pill};
 use crate::page::Page;
 use crate::state::{Action, PREVIEW_ROUTE, ProposalAction};
-use crate::views::routes::PRESENT;
 
 /// The banner, if there is a proposal and the view is about the open cluster.
 pub fn proposal_banner(page: Page<'_>) -> Html {
     let route = page.model.route();
-    let is_shown = route.needs_cluster && ![PREVIEW_ROUTE, PRESENT].contains(&route.key);
+    let is_shown = route.needs_cluster && route.key != PREVIEW_ROUTE;
     let Some(proposal) = page.model.proposal().filter(|_| is_shown) else {
         return Html::default();
     };
