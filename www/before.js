@@ -14,7 +14,7 @@
   const theme = kept('headroom.theme');
   if (theme) root.dataset.theme = theme;
   // Whoever has a plan, opens a link or another view does not see the example first.
-  if (kept('headroom.plan.v1') !== null || location.hash.length > 1) root.dataset.opening = '';
+  if ((kept('headroom.last.v2') ?? kept('headroom.plan.v1')) !== null || location.hash.length > 1) root.dataset.opening = '';
 
   // A worker compiles the module beside the first paint; nothing where that fails. From a distant server its script
   // would cost a round trip before the module even sets out: then that is asked for at once, and `main.js` compiles it.

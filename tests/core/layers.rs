@@ -65,8 +65,8 @@ const LAYERS: [(&str, &[&str]); 7] = [
     (
         "www/src",
         &[
-            "kit", "report", "state", "ask", "versions", "tabs", "browser", "page", "dialogs",
-            "plan", "views", "app",
+            "kit", "report", "state", "ask", "versions", "tabs", "library", "browser", "page",
+            "dialogs", "plan", "views", "app",
         ],
     ),
 ];

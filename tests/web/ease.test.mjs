@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, ROUTES, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
 const memory = (page) => page.locator('#host-0-hosts---memoryMib');
-const saved = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+const saved = (page) => page.evaluate(() => storedPlan());
 const press = async (page, ...keys) => { for (const key of keys) await page.keyboard.press(key); };
 
 test('at 200 % nothing is cut off, and what has the focus is in sight', async (t) => {
@@ -196,11 +196,11 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
     const name = await openField(page, 'plan-name');
     await name.fill(text);
     await name.blur();
-    await page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1')?.includes(`"${text}"`), text);
+    await page.waitForFunction((text) => storedPlan()?.includes(`"${text}"`), text);
     return saved(page);
   };
   const kept = (text) =>
-    page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1') === text, text, { timeout: 10_000 });
+    page.waitForFunction((text) => storedPlan() === text, text, { timeout: 10_000 });
   const first = await call('The first step');
   await openPlan(page);
   const seed = Number(process.env.SEED ?? 4_711);

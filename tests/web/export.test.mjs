@@ -103,7 +103,7 @@ test('a shared plan is compared with the own one', async (t) => {
   const { hash } = new URL(await page.evaluate(() => globalThis.copied));
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await openFile(page, { ...plan, name: 'mine' });
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('mine'));
+  await page.waitForFunction(() => storedPlan()?.includes('mine'));
   await page.evaluate((to) => { location.hash = to; }, hash);
   await page.getByRole('button', { name: 'Compare with my plan' }).click();
   const dialog = viewOf(page, 'compare');

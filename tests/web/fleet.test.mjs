@@ -61,6 +61,7 @@ test('the table is filtered, searched, sorted, compared with an earlier export a
   await viewOf(page, 'compare').getByRole('rowheader', { name: 'VM files' }).waitFor();
 
   await open(page, 'clusters.headroom.json', saved);
+  await button(page, 'Replace').click();
   await page.getByText('4 hosts and 3 VMs from “clusters.headroom.json”').waitFor();
   await headline(page, '1 of 2 clusters is not safe');
   assert.deepEqual(problems, []);
@@ -88,7 +89,7 @@ test('a row follows the edits of its cluster, through switches and a reload', as
 
   // The last edit is only in the saved plan, and the reload starts in another view.
   await (await openField(page, 'vm-0-vms---memoryMib')).fill('63 GiB');
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1').includes('64512'));
+  await page.waitForFunction(() => storedPlan()?.includes('64512'));
   await page.reload();
   await allClusters(page);
   await headline(page, '1 of 2 clusters is not safe');
@@ -124,6 +125,8 @@ test('20,000 VMs in 40 clusters get a row and a next step each', async (t) => {
   await page.getByRole('searchbox').fill('');
   await settled(page);
   assert.equal(await page.locator('.fleet-step').count(), 40);
+  await page.reload();
+  await page.locator('#clusters tbody tr').nth(39).waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -113,7 +113,16 @@ export async function launchBrowser(t, options = {}) {
     await context.close();
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
+  await context.addInitScript(defineStoredPlan);
   return context;
+}
+
+/** Defines `storedPlan()` in a page. It returns the saved text of the plan in the address, or else of the last one. */
+function defineStoredPlan() {
+  globalThis.storedPlan = () => {
+    const id = /^#id=([^&]+)/.exec(location.hash)?.[1] ?? localStorage.getItem('headroom.last.v2')?.split(' ')[0];
+    return localStorage.getItem(`headroom.plan.v2.${id}`);
+  };
 }
 
 /**

@@ -8,7 +8,7 @@ const undo = (page) => page.locator('.notice').getByRole('button', { name: 'Undo
 const host = (page, number) => page.locator(`[data-host="${number}"]`);
 const barOf = (page, number) => host(page, number).locator('.plot').boundingBox();
 const heading = (page, name) => page.getByRole('heading', { name, exact: true }).waitFor();
-const hashIs = (page, hash) => page.waitForFunction((expected) => location.hash === expected, hash);
+const hashIs = (page, hash) => page.waitForFunction((expected) => location.hash.replace(/^#id=\w+&/, '#') === expected, hash);
 
 /** Four hosts with 100 GiB each. `db` fits nowhere else, and Proxmox VE's scheduler overfills its host. */
 function clusterAtRisk(platform) {

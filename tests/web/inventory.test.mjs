@@ -8,7 +8,7 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 const tile = (page, check) => page.locator(`[data-check=${check}]`);
 const upload = (page, name, content) =>
   page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
-const stored = (page, text) => page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1')?.includes(text), text);
+const stored = (page, text) => page.waitForFunction((text) => storedPlan()?.includes(text), text);
 
 const PLAN = {
   format: 'headroom-plan',
@@ -73,7 +73,7 @@ test('checks and the search lead to their fields, and entering a value settles t
   await page.locator('#host-1-hosts---memoryMib').press('Control+d');
   await page.getByLabel('Plan name').fill('Exact');
   await stored(page, 'Exact');
-  const { hosts } = await page.evaluate(() => JSON.parse(localStorage.getItem('headroom.plan.v1')));
+  const { hosts } = await page.evaluate(() => JSON.parse(storedPlan()));
   assert.deepEqual(hosts.map((host) => host.memoryMib), [2_096_603, 2_096_603, 2_096_603]);
   assert.deepEqual(problems, []);
 });

@@ -8,7 +8,7 @@ import { plain } from './js-plans.mjs';
 const region = (page, name) => page.getByRole('region', { name, exact: true });
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const statusOf = (page, side) => region(page, side).locator('.pill').innerText();
-const stored = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+const stored = (page) => page.evaluate(() => storedPlan());
 const copied = (page) => page.evaluate(() => globalThis.copied);
 
 /** Opens a plan file on a first visit, and records what the page copies and prints. */
@@ -121,7 +121,7 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   await page.getByText(/^Copied the script/).waitFor();
   assert.ok((await copied(page)).includes(`Name = '${vm}'; From = '${from}'; To = '${to}'`));
 
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1'));
+  await page.waitForFunction(() => storedPlan());
   const today = await stored(page);
   await button(page, 'Preview this fix').click();
   await page.waitForURL(/proposal=1\./);

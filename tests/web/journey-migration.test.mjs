@@ -16,7 +16,7 @@ async function result(page) {
   return page.locator('.time-cards, .time-chart').allInnerTexts();
 }
 
-const storedPlan = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+const stored = (page) => page.evaluate(() => storedPlan());
 
 test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
   const context = await launchBrowser(t, { permissions: ['clipboard-read', 'clipboard-write'] });
@@ -25,7 +25,7 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
   const memory = page.getByLabel('VM memory');
 
   await t.test('takes three steps from a first visit, and changes no cluster', async () => {
-    const before = await storedPlan(page);
+    const before = await stored(page);
     const user = journey();
     await user.click(page.getByRole('link', { name: 'Estimate migration downtime' }));
     await user.fill(memory, '64');
@@ -38,7 +38,7 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
     const chart = await page.getByRole('table', { name: 'Total time and downtime' }).boundingBox();
     assert.ok(chart.y + chart.height <= page.viewportSize().height, 'the whole chart is on the screen');
     assert.match(await page.locator('.facts').innerText(), /Migration links\s+1\s/);
-    assert.equal(await storedPlan(page), before);
+    assert.equal(await stored(page), before);
   });
 
   await t.test('explains each method', async () => {
@@ -60,15 +60,15 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
 
     await openView(page, 'plan');
     await page.locator('#platform').selectOption('proxmox-ve');
-    await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('proxmox-ve'));
-    const cluster = await storedPlan(page);
+    await page.waitForFunction(() => storedPlan()?.includes('proxmox-ve'));
+    const cluster = await stored(page);
     await openView(page, 'calculator');
     await partOf(page, 'Suspend and resume').getByText('Proxmox VE has no quick migration.').waitFor();
     await page.waitForFunction(() => location.hash.includes('platform=proxmox-ve'));
     await page.goto('about:blank');
     await page.goto(link);
     assert.deepEqual(await result(page), sent);
-    assert.equal(await storedPlan(page), cluster);
+    assert.equal(await stored(page), cluster);
   });
 
   await t.test('gives no time for a migration that does not converge', async () => {

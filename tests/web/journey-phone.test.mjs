@@ -40,7 +40,7 @@ test('on a dark phone without a connection, all sections open and two tabs show 
     assert.deepEqual(await accessibilityProblems(page), [], name);
   }
 
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('sql-prod-01'));
+  await page.waitForFunction(() => storedPlan()?.includes('sql-prod-01'));
   const { page: other } = await openPage(context, served, { hash: '' });
   await verdictOf(other).getByText('Not safe').waitFor();
   await (await openField(page, 'host-4-hosts---memoryMib')).fill('768');

@@ -17,7 +17,7 @@ const plan = {
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const field = (page, name) => page.getByLabel(name, { exact: true });
-const stored = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+const stored = (page) => page.evaluate(() => storedPlan());
 
 /** The host count of each platform, once all are calculated. */
 async function totals(page) {
@@ -49,7 +49,7 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   const file = { name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) };
   await page.locator('input[type=file]').first().setInputFiles(file);
   await verdictOf(page).waitFor();
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Frankfurt'));
+  await page.waitForFunction(() => storedPlan()?.includes('Frankfurt'));
   const before = await stored(page);
 
   const user = journey();

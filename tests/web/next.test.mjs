@@ -12,11 +12,13 @@ test('each view has an address, and Back leads from view to view without undoing
   await viewOf(page, 'outage').getByText('Average VM per year').first().waitFor({ timeout: 30_000 });
   assert.equal(await hash(), '#/outage');
   await (await openField(page, 'plan-name')).fill('Renamed');
+  await page.waitForURL(/#id=\w+&\/plan$/);
+  const [id] = (await hash()).split('&');
   await page.goBack();
   await viewOf(page, 'outage').waitFor();
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
-  assert.equal(await hash(), '#/overview');
+  await page.waitForURL((url) => url.hash === `${id}&/overview`);
   assert.equal(await page.locator('.menu > summary').innerText(), 'Renamed');
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;

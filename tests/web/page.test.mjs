@@ -6,11 +6,11 @@ import { accessibilityProblems, chooseFromMenu, launchBrowser, openField, openPa
 const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
 const firstMemory = (page) => page.getByRole('group', { name: 'Host hv01' }).getByLabel('Memory', { exact: true });
-const saved = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+const saved = (page) => page.evaluate(() => storedPlan());
 
 /** Waits until the plan that is kept in this browser holds a text. */
 const keeps = (page, text) =>
-  page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1')?.includes(text), text);
+  page.waitForFunction((text) => storedPlan()?.includes(text), text);
 
 /** Holds workers back until the result is called. */
 async function holdWorkers(context) {
@@ -180,6 +180,7 @@ test('a link is shown beside the plan of the user, never in its place', async (t
   const hash = await linkTo(page, 'theirs');
   await name(page).fill('mine');
   await page.waitForTimeout(600);
+  const own = page.url();
   await page.evaluate((to) => { location.hash = to; }, hash);
   await page.getByRole('button', { name: 'Back to my plan' }).waitFor();
   assert.equal(await name(page).inputValue(), 'theirs');
@@ -189,7 +190,7 @@ test('a link is shown beside the plan of the user, never in its place', async (t
   assert.notEqual(await page.evaluate(() => location.hash), hash);
   await page.getByRole('button', { name: 'Back to my plan' }).click();
   assert.equal(await name(page).inputValue(), 'mine');
-  assert.equal(await page.evaluate(() => location.hash), HOSTS.hash);
+  await page.waitForURL(own);
 });
 
 test('a damaged link says so and changes nothing', async (t) => {
@@ -259,7 +260,7 @@ test('a default is marked until a value is entered, and comes back with a reset'
   await openView(page, 'plan/policy');
   assert.equal(await page.getByRole('combobox', { name: 'Search budget' }).inputValue(), 'short', 'a field with a value is not folded');
   await unit.selectOption({ label: 'Use the default' });
-  await page.waitForFunction(() => !localStorage.getItem('headroom.plan.v1').includes('failureUnit'));
+  await page.waitForFunction(() => !storedPlan().includes('failureUnit'));
   assert.equal(await unit.locator('option:checked').textContent(), 'One host (default)');
   assert.deepEqual(problems, []);
 });

@@ -9,7 +9,7 @@ test('a plan is saved as a file while the code of all analyses is unavailable', 
   served.refused = /^headroom_(shared|usual|views)/;
   const { page } = await openPage(await launchBrowser(t), served, { hash: '#/plan' });
   await page.getByLabel('Plan name').fill('Branch office');
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Branch office'));
+  await page.waitForFunction(() => storedPlan()?.includes('Branch office'));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'Save as a file' }).click();

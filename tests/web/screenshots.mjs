@@ -18,7 +18,7 @@ try {
     await importUnsafeCluster(page);
     await page.getByRole('button', { name: 'Dismiss this message' }).click();
     for (const view of shown) {
-      await page.evaluate((view) => { location.hash = `/${view}`; }, view);
+      await page.evaluate((view) => { location.hash = `${location.hash.split('/')[0]}/${view}`; }, view);
       await page.waitForTimeout(1_000);
       await settled(page);
       const name = `${view.split('&')[0]}-${width}.jpg`;

@@ -82,7 +82,7 @@ test('a part of the module that does not arrive is told of where it is missed, a
   await viewOf(page, 'maintenance').getByText(failure).first().waitFor();
   // Verdicts need none of the parts, and plans are kept without them.
   await (await openField(page, 'plan-name')).fill('Without parts');
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without parts'));
+  await page.waitForFunction(() => storedPlan()?.includes('Without parts'));
   served.refused = null;
   await openView(page, 'overview');
   await openView(page, 'maintenance');
@@ -125,7 +125,7 @@ test('after the first visit the page opens without a connection, and a new versi
   await page.reload();
   await page.waitForFunction(() => document.documentElement.dataset.started !== undefined);
   await (await openField(page, 'plan-name')).fill('Without a connection');
-  await page.waitForFunction(() => localStorage.getItem('headroom.plan.v1')?.includes('Without a connection'));
+  await page.waitForFunction(() => storedPlan()?.includes('Without a connection'));
   await openView(page, 'maintenance');
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
   await page.evaluate(() => dispatchEvent(new Event('new-version')));

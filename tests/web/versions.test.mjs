@@ -27,7 +27,7 @@ const STORED = {
 const WORKERS = { fine: 0, 'failing once': 1, 'failing while the page opens': Infinity, 'never answering': Infinity };
 
 const texts = (page) => page.evaluate(() => Object.entries({ ...localStorage }));
-const stored = (page) => page.evaluate((key) => localStorage.getItem(key), PLAN);
+const stored = (page) => page.evaluate(() => storedPlan());
 
 /** A page of this origin that is not the planner, so that the storage can be filled before it opens. */
 async function blank(context, served) {
@@ -71,10 +71,10 @@ async function edit(page) {
   const before = [await stored(page), await page.evaluate(() => location.hash)];
   for (let turn = 0; turn < 5; turn += 1) {
     await name(page).fill(`Edited ${turn}`);
-    const isKept = page.waitForFunction(([key, text, hash]) => {
-      const now = localStorage.getItem(key);
-      return (now !== text && now?.includes('Edited')) || (location.hash !== hash && location.hash.length > '#/plan'.length);
-    }, [PLAN, ...before], { timeout: 3_000 });
+    const isKept = page.waitForFunction(([text, hash]) => {
+      const now = storedPlan();
+      return (now !== text && now?.includes('Edited')) || (location.hash !== hash && /^#\d/.test(location.hash));
+    }, before, { timeout: 3_000 });
     if (await isKept.then(() => true, () => false)) return;
   }
   assert.fail('the plan was never kept');
@@ -117,7 +117,7 @@ for (const [what, text] of Object.entries(STORED)) {
         const copy = page.getByRole('button', { name: 'Save a copy' });
         if (await copy.count()) {
           await copy.click();
-          await page.waitForFunction((key) => localStorage.getItem(key)?.includes('Edited'), PLAN);
+          await page.waitForFunction(() => storedPlan()?.includes('Edited'));
         }
         assert.match(await stored(page), /Edited/, about);
         const all = await texts(page);
@@ -141,8 +141,8 @@ test('a text that could not be read is told of beside a link, saved as a file, a
   await page.getByText(/Your own plan could not be read and is unchanged/).waitFor();
   assert.equal(await page.getByRole('button', { name: 'Back to my plan' }).count(), 0);
   await page.getByRole('button', { name: 'Save a copy' }).click();
-  await page.waitForFunction(([key, text]) => localStorage.getItem(key) !== text, [PLAN, text]);
-  await page.locator('.notices').getByRole('button', { name: 'Versions' }).click();
+  await page.waitForFunction(() => storedPlan()?.includes('Theirs'));
+  await page.locator('.notices').getByRole('button', { name: 'Saved plans' }).click();
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
   const row = dialog.getByRole('row', { name: /Damaged plan.*could not be read/i });
   await row.waitFor();
@@ -165,7 +165,7 @@ test('two tabs of one plan put their changes together, and what both have change
   const first = (await openPage(context, served, HOSTS)).page;
   await name(first).fill('Together');
   await name(first).blur();
-  await first.waitForFunction((key) => localStorage.getItem(key)?.includes('Together'), PLAN);
+  await first.waitForFunction(() => storedPlan()?.includes('Together'));
   const second = (await openPage(context, served, HOSTS)).page;
   const host = (page) => page.getByRole('group', { name: 'Host hv01' });
   const shows = (page, selector, value) =>
@@ -184,7 +184,7 @@ test('two tabs of one plan put their changes together, and what both have change
   }
   // Both at once, the same field.
   await Promise.all([name(first).fill('Mine'), name(second).fill('Yours')]);
-  await first.waitForFunction((key) => /"name":"(Mine|Yours)"/.test(localStorage.getItem(key)), PLAN);
+  await first.waitForFunction(() => /"name":"(Mine|Yours)"/.test(storedPlan()));
   await first.waitForTimeout(1_000);
   const all = (await texts(first)).map(([, text]) => text);
   for (const called of ['Mine', 'Yours']) assert.ok(all.some((text) => text.includes(`"name":"${called}"`)), called);
@@ -204,7 +204,7 @@ test('a tab on its first visit stays on the start page, and leaves the plan of a
   const start = (await openPage(context, served, { hash: '' })).page;
   const editor = (await openPage(context, served, HOSTS)).page;
   await name(editor).fill('Edited elsewhere');
-  await start.getByText('Another tab has saved its plan in this browser.').waitFor();
+  await start.waitForFunction(() => storedPlan()?.includes('Edited elsewhere'));
   await viewOf(start, 'start').waitFor();
   assert.equal(await verdictOf(start).count(), 0);
   assert.equal(JSON.parse(await stored(start)).name, 'Edited elsewhere');
@@ -218,19 +218,19 @@ test('every plan has its place by its name, with what it was earlier', async (t)
   };
   const called = async (text) => {
     await name(page).fill(text);
-    await page.waitForFunction(([key, text]) => localStorage.getItem(key)?.includes(`"${text}"`), [PLAN, text]);
+    await page.waitForFunction((text) => storedPlan()?.includes(`"${text}"`), text);
   };
   await called('Berlin');
   await menu('Copy to a new plan');
-  await page.waitForFunction((key) => localStorage.getItem(key)?.includes('Berlin (copy)'), PLAN);
+  await page.waitForFunction(() => storedPlan()?.includes('Berlin (copy)'));
   await called('Dublin');
   await menu('Plans in this browser…');
   const dialog = page.getByRole('dialog', { name: 'Plans in this browser' });
   assert.match(await dialog.getByRole('row').first().innerText(), /Dublin\s+Open now/);
   assert.deepEqual(await accessibilityProblems(page), []);
   await dialog.getByRole('button', { name: /^Open: Berlin, / }).click();
-  await page.waitForFunction(() => document.querySelector('#plan-name').value === 'Berlin');
-  await page.waitForFunction((key) => localStorage.getItem(key)?.includes('"Berlin"'), PLAN);
+  await page.waitForFunction(() => document.title === 'Berlin – Headroom');
+  await page.waitForFunction(() => storedPlan()?.includes('"Berlin"'));
   await menu('Plans in this browser…');
   await dialog.getByRole('button', { name: /^Open: Dublin, / }).waitFor();
   assert.deepEqual(problems, []);
@@ -257,8 +257,9 @@ test('a storage that takes no more is told of, nothing is lost, and closing asks
   });
   await name(page).click();
   await page.keyboard.type('Dublin');
-  await page.getByText('The plan could not be saved in this browser.').waitFor();
-  assert.equal(await stored(page), text);
+  await page.getByText('Your work could not be saved in this browser.').waitFor();
+  assert.ok((await texts(page)).some(([, kept]) => kept === text));
+  assert.equal(await stored(page), null);
   const asked = page.waitForEvent('dialog');
   const closing = page.close({ runBeforeUnload: true });
   const question = await asked;
@@ -267,7 +268,7 @@ test('a storage that takes no more is told of, nothing is lost, and closing asks
   await closing;
   await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('filler')).forEach((key) => localStorage.removeItem(key)));
   await page.keyboard.type('!');
-  await page.waitForFunction((key) => localStorage.getItem(key)?.includes('Dublin'), PLAN);
+  await page.waitForFunction(() => storedPlan()?.includes('Dublin'));
   assert.ok((await texts(page)).some(([, kept]) => kept === text));
 });
 
@@ -352,9 +353,9 @@ test('all plans are saved as one file, deleted after a question, and opened agai
   const { page, problems } = await openPage(context, served, HOSTS);
   await page.evaluate(() => { navigator.storage.persist = async () => { globalThis.asked = (globalThis.asked ?? 0) + 1; return true; }; });
   await name(page).fill('First');
-  await page.waitForFunction((key) => localStorage.getItem(key)?.includes('First'), PLAN);
+  await page.waitForFunction(() => storedPlan()?.includes('First'));
   await name(page).fill('First of all');
-  await page.waitForFunction((key) => localStorage.getItem(key)?.includes('First of all'), PLAN);
+  await page.waitForFunction(() => storedPlan()?.includes('First of all'));
   assert.equal(await page.evaluate(() => globalThis.asked), 1, 'the browser is asked once to keep what is stored');
 
   const open = async () => {
@@ -376,7 +377,7 @@ test('all plans are saved as one file, deleted after a question, and opened agai
   await page.locator('#view.is-start').waitFor();
 
   await page.locator('.menu input[type=file]').setInputFiles(file);
-  await page.getByText(/Added \d+ plans? to the saved versions/).waitFor();
+  await page.getByText(/Added \d+ plans? to this browser/).waitFor();
   await open();
   await dialog.getByRole('button', { name: /^Open: First of all/ }).click();
   await page.waitForFunction(() => document.title.startsWith('First of all'));

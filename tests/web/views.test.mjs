@@ -165,7 +165,7 @@ test('2,000 actions of somebody who tries everything leave the page standing', a
   assert.deepEqual(problems.filter((problem) => !/ERR_ABORTED|File chooser dialog/.test(problem)), []);
   // What is shown is what a fresh page says about the same plan.
   const verdict = (page) => verdictOf(page).innerText();
-  if (await page.evaluate(() => localStorage.getItem('headroom.plan.v1'))) {
+  if (await page.evaluate(() => storedPlan())) {
     // A text that is no value is no part of the plan: Undo takes it back, after whatever was done later.
     const undo = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Undo' });
     const isStale = async () => await page.locator('.verdict-card.stale').count() > 0 && await undo.isEnabled();

@@ -4,14 +4,15 @@
 //! [`state`] changes only through actions. Workers assess plans ([`ask`]) and return text, tables
 //! and charts ([`report`]). The UI consists of the root ([`app`]), the [`views`], the [`plan`] form
 //! and the [`dialogs`], which share a [`page`] context and the elements in [`kit`]. [`browser`]
-//! wraps the browser APIs, [`versions`] retains stored plans, and [`tabs`] merges edits from
-//! several tabs.
+//! wraps the browser APIs, [`library`] stores plans and fleets, [`versions`] retains their earlier
+//! states, and [`tabs`] merges edits from several tabs.
 
 mod app;
 mod ask;
 mod browser;
 mod dialogs;
 mod kit;
+mod library;
 mod page;
 mod plan;
 mod report;

@@ -3,10 +3,11 @@
 use web_sys::MouseEvent;
 use yew::prelude::*;
 
+use crate::browser::address::Address;
 use crate::browser::page::focus_soon;
 use crate::kit::{Icon, empty_state, sends};
 use crate::plan::Target;
-use crate::state::{Action, Field, Model};
+use crate::state::{Action, Field, Look, Model};
 
 /// What views show, and what they can do.
 #[derive(Clone, Copy)]
@@ -24,6 +25,8 @@ pub struct Page<'a> {
 pub enum Opened {
     /// A link to the plan.
     Share,
+    /// A link to all clusters.
+    ShareFleet,
     /// Everything that leaves as a file.
     Exports,
     /// What else this browser has stored.
@@ -47,7 +50,7 @@ impl Page<'_> {
         if self.model.is_unanswered() {
             return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
         }
-        let open = html! { <a class="button" href="#/plan" onclick={self.on_link("plan")}>{ "Open the inventory" }</a> };
+        let open = html! { <a class="button" href={self.href("plan")} onclick={self.on_link("plan")}>{ "Open the inventory" }</a> };
         let text = "Enter hosts and VMs, and fix any errors.";
         empty_state(Icon::Servers, "No results yet", text, open)
     }
@@ -67,9 +70,21 @@ impl Page<'_> {
         to_input(self.dispatch.clone(), field)
     }
 
+    /// The address of a view, which opens the same plan in a new tab.
+    pub fn href(self, view: &str) -> String {
+        let place = (!self.model.is_unknown_address()).then(|| self.model.place());
+        let address = Address {
+            plan: self.model.document().link.as_deref().map(str::to_owned),
+            place: place.unwrap_or_default(),
+            proposal: None,
+            look: Look::default().with_view(view),
+        };
+        format!("#{}", address.fragment())
+    }
+
     /// A link to a view.
     pub fn link(self, view: &'static str, words: Html) -> Html {
-        html! { <a href={format!("#/{view}")} onclick={self.on_link(view)}>{ words }</a> }
+        html! { <a href={self.href(view)} onclick={self.on_link(view)}>{ words }</a> }
     }
 
     /// Opens a view, unless the browser is to open it in a tab or window of its own.

@@ -133,7 +133,7 @@ pub struct Stored {
 pub enum Heard {
     /// It is known already.
     Nothing,
-    /// It is another plan: this tab goes on with its own.
+    /// It cannot be merged, so this tab keeps its own text.
     Another,
     /// This tab goes on with the changes of both.
     Joined(Joined),
@@ -261,6 +261,18 @@ impl Shared {
             known: Version {
                 content: Content::Opened(serde_json::from_str(document).unwrap_or_default()),
                 changes: read_changes(changes),
+            },
+        }
+    }
+
+    /// The state for a plan without a stored document. A cluster starts from its imported plan.
+    pub fn from_plan(tab: &str, plan: Option<&Plan>) -> Shared {
+        let content = plan.map(|plan| Content::Stored(Box::new(plan.clone())));
+        Shared {
+            tab: tab.to_owned(),
+            known: Version {
+                content: content.unwrap_or_default(),
+                changes: Changes::default(),
             },
         }
     }

@@ -1,31 +1,30 @@
-//! Retention rules for the plans in browser storage.
+//! Overwrites a stored plan without losing another writer's text.
 //!
-//! Only [`Keep::replace`] overwrites the stored plan. It first copies it to a version, unless this
-//! tab wrote it and is still editing the same plan. If the copy fails, nothing is stored. The
-//! exception is an edit to an opened plan, which undo can revert. Versions stay until the user
-//! deletes them, with two exceptions:
+//! [`Keep::replace`] first copies the stored text to a version, unless this tab wrote it. If the
+//! copy fails, nothing is stored. The exception is the first edit of an opened plan, which undo can
+//! revert. Versions stay until the user deletes them, with two exceptions:
 //!
 //! 1. Of the states that plans had before an edit, the newest [`MAX_CHANGED`] are kept, plus the
 //!    newest of each name, so that renaming a plan leaves a version with the old name.
 //! 2. For each tab and plan, only the newest text is kept.
 //!
-//! A replaced plan is never dropped, because its version may be the only copy. A cluster of a fleet
-//! that was only viewed does not become a version.
-//!
-//! Unreadable texts and those from other tabs are never dropped. At [`MAX_GUARDED`] of them, saving
-//! stops until the user deletes some. Identical texts count as one version.
+//! At [`MAX_GUARDED`] texts from other tabs, saving that plan stops until the user deletes some.
+//! Identical texts of one plan count as one version. Versions of browser storage 1 belong to no
+//! plan, and are never dropped.
 
 use std::collections::BTreeSet;
 
-/// Where the plan is stored, as a document.
-pub const PLAN: &str = "headroom.plan.v1";
-/// Who has written it, and that is written first: the tab's name, a sum over the text, so that it is said of
-/// no other, and what [`crate::tabs`] says of its changes.
-pub const WRITER: &str = "headroom.plan.writer.v1";
-/// The one version that there was before there were several.
+/// The key of a plan's document, before its ID.
+pub const PLAN: &str = "headroom.plan.v2.";
+/// The key of a plan's writer, before its ID. It is written first, and contains the tab's name, a
+/// hash of the document and the timestamps of [`crate::tabs`].
+pub const WRITER: &str = "headroom.writer.v2.";
+/// The key of a version, before the plan's ID, the time, the reason and the writer.
+const VERSION: &str = "headroom.version.v2.";
+/// The same in browser storage 1, which has no IDs.
+const VERSION_1: &str = "headroom.version.v1.";
+/// The only version of the first release.
 const EARLIER: &str = "headroom.plan.earlier.v1";
-/// What the keys of versions begin with; time, reason and writer follow.
-const VERSION: &str = "headroom.version.v1.";
 
 /// The number of versions from before an edit that are kept.
 pub const MAX_CHANGED: usize = 20;
@@ -99,7 +98,9 @@ pub struct Version {
     pub reason: Reason,
     /// When it became a version, in ms since 1970; 0: nobody knows.
     pub time: u64,
-    /// Which tab had written it, working on which plan; empty: nobody knows.
+    /// The ID of its plan, which is empty in browser storage 1.
+    pub plan: String,
+    /// The tab that wrote it, if that is known.
     writer: String,
 }
 
@@ -110,10 +111,15 @@ impl Version {
                 key,
                 reason: Reason::Replaced,
                 time: 0,
+                plan: String::new(),
                 writer: String::new(),
             });
         }
-        let mut parts = key.strip_prefix(VERSION)?.splitn(3, '.');
+        let (plan, rest) = match key.strip_prefix(VERSION) {
+            Some(rest) => rest.split_once('.')?,
+            None => ("", key.strip_prefix(VERSION_1)?),
+        };
+        let (plan, mut parts) = (plan.to_owned(), rest.splitn(3, '.'));
         let time = parts.next()?.parse().ok()?;
         let reason = parts.next()?;
         let reason = Reason::ALL.iter().find(|(_, key)| *key == reason)?.0;
@@ -122,6 +128,7 @@ impl Version {
             key,
             reason,
             time,
+            plan,
             writer,
         })
     }
@@ -141,35 +148,29 @@ pub struct Keep<S> {
     shelf: S,
     /// The name of this tab.
     tab: String,
-    /// How many plans this tab has written in place of another.
-    plans: u32,
+    /// The ID of the plan.
+    id: String,
     /// The stored text that this tab has written, or has opened.
     known: Option<String>,
     /// Whether this tab has written it.
     is_written: bool,
-    /// The stored text that could not be read.
-    unread: Option<String>,
-    /// Whether the text that this tab wrote last is an unedited cluster of its fleet.
-    is_only_viewed: bool,
 }
 
 impl<S: Shelf> Keep<S> {
     /// What a tab of this name knows in the beginning: nothing.
-    pub fn new(shelf: S, tab: String) -> Keep<S> {
+    pub fn new(shelf: S, tab: String, id: &str) -> Keep<S> {
         Keep {
             shelf,
             tab,
-            plans: 0,
+            id: id.to_owned(),
             known: None,
             is_written: false,
-            unread: None,
-            is_only_viewed: false,
         }
     }
 
     /// The stored plan, readable or not.
     pub fn stored(&self) -> Option<String> {
-        self.shelf.read(PLAN)
+        self.shelf.read(&key(PLAN, &self.id))
     }
 
     /// Whether the stored plan is the one that this tab works on.
@@ -177,63 +178,30 @@ impl<S: Shelf> Keep<S> {
         self.known.as_deref() == Some(text)
     }
 
-    /// The stored text was opened, or could not be.
-    pub fn has_read(&mut self, text: String, is_readable: bool) {
+    /// Records that this tab has opened the stored text.
+    pub fn has_read(&mut self, text: String) {
         self.is_written = false;
-        self.is_only_viewed = false;
-        if is_readable {
-            self.known = Some(text)
-        } else {
-            self.unread = Some(text)
-        }
+        self.known = Some(text);
     }
 
-    /// Stores a document, with what is said of its changes. `is_another`: this tab has opened another plan
-    /// since it stored one.
-    pub fn replace(
-        &mut self,
-        document: &str,
-        changes: &str,
-        is_another: bool,
-        now: u64,
-    ) -> Result<(), Unkept> {
+    /// Stores a document with the timestamps of its fields.
+    pub fn replace(&mut self, document: &str, changes: &str, now: u64) -> Result<(), Unkept> {
         if let Some(stored) = self.stored().filter(|stored| stored != document) {
             if !self.is_known(&stored) {
-                let reason = if self.unread.as_ref() == Some(&stored) {
-                    Reason::Unread
-                } else {
-                    Reason::Foreign
-                };
-                self.keep(&stored, reason, now)?;
-            } else if is_another {
-                if !self.is_only_viewed {
-                    self.keep(&stored, Reason::Replaced, now)?;
-                }
+                self.keep(&stored, Reason::Foreign, now)?;
             } else if !self.is_written {
                 // It is in this tab's history as well: no reason to refuse the change.
                 let _ = self.keep(&stored, Reason::Changed, now);
             }
         }
-        self.plans += u32::from(is_another);
-        let writer = format!(
-            "{}-{} {:016x} {changes}",
-            self.tab,
-            self.plans,
-            sum(document)
-        );
-        self.shelf.write(WRITER, Some(&writer));
-        if !self.shelf.write(PLAN, Some(document)) {
+        let writer = format!("{} {:016x} {changes}", self.tab, sum(document));
+        self.shelf.write(&key(WRITER, &self.id), Some(&writer));
+        if !self.shelf.write(&key(PLAN, &self.id), Some(document)) {
             return Err(Unkept::Refused);
         }
         self.known = Some(document.to_owned());
         self.is_written = true;
-        self.is_only_viewed = false;
         Ok(())
-    }
-
-    /// Marks the plan that was just stored as an unedited cluster of a fleet, which needs no version.
-    pub fn mark_only_viewed(&mut self) {
-        self.is_only_viewed = true;
     }
 
     /// Makes a document a version that stays until somebody deletes it.
@@ -251,7 +219,6 @@ impl<S: Shelf> Keep<S> {
         if !self.is_over(text) {
             self.known = Some(text.to_owned());
             self.is_written = true;
-            self.is_only_viewed = false;
         }
     }
 
@@ -264,35 +231,21 @@ impl<S: Shelf> Keep<S> {
         }
     }
 
-    /// The versions, newest first.
+    /// The versions of the plan, newest first.
     pub fn versions(&self) -> Vec<Version> {
-        let mut versions: Vec<Version> = Vec::new();
-        for version in self.shelf.keys().into_iter().filter_map(Version::of) {
-            let is_newer =
-                |known: &Version| (known.time, &known.key) > (version.time, &version.key);
-            versions.insert(versions.partition_point(is_newer), version);
-        }
+        let mut versions = all_versions(&self.shelf);
+        versions.retain(|version| version.plan == self.id);
         versions
     }
 
     /// Every text: the stored plan, then the versions, newest first.
+    #[cfg(test)]
     pub fn all(&self) -> Vec<String> {
         let versions = self.versions();
         let versions = versions
             .iter()
             .filter_map(|version| self.text(&version.key));
         self.stored().into_iter().chain(versions).collect()
-    }
-
-    /// Deletes the stored plan and all versions; whether nothing of them is left.
-    pub fn discard_all(&mut self) -> bool {
-        for version in self.versions() {
-            self.discard(&version.key);
-        }
-        self.shelf.write(PLAN, None);
-        self.shelf.write(WRITER, None);
-        (self.known, self.unread) = (None, None);
-        self.all().is_empty()
     }
 
     /// The text of a version.
@@ -341,7 +294,7 @@ impl<S: Shelf> Keep<S> {
     }
 
     fn free_key(&self, now: u64, reason: Reason, writer: &str) -> String {
-        let key = |time: u64| format!("{VERSION}{time:013}.{}.{writer}", reason.key());
+        let key = |time: u64| format!("{VERSION}{}.{time:013}.{}.{writer}", self.id, reason.key());
         let mut time = now;
         while self.text(&key(time)).is_some() {
             time += 1;
@@ -350,10 +303,10 @@ impl<S: Shelf> Keep<S> {
     }
 
     fn drop_oldest(&self) {
-        let versions = self.versions();
+        let versions = all_versions(&self.shelf);
         let changed = versions
             .iter()
-            .filter(|version| version.reason == Reason::Changed);
+            .filter(|version| version.reason == Reason::Changed && !version.plan.is_empty());
         let mut names = BTreeSet::new();
         for (at, version) in changed.enumerate() {
             let text = self.text(&version.key).unwrap_or_default();
@@ -366,7 +319,7 @@ impl<S: Shelf> Keep<S> {
 
     /// Which tab has written the stored text, working on which plan.
     fn writer_of(&self, text: &str) -> String {
-        let written = self.shelf.read(WRITER).unwrap_or_default();
+        let written = self.shelf.read(&key(WRITER, &self.id)).unwrap_or_default();
         signed(text, &written).map_or_else(String::new, |[writer, _]| writer.replace('.', ""))
     }
 }
@@ -383,15 +336,19 @@ fn signed<'a>(text: &str, written: &'a str) -> Option<[&'a str; 2]> {
     (of == format!("{:016x}", sum(text))).then(|| [writer, parts.next().unwrap_or_default()])
 }
 
-/// `name`, with a number appended if one of these documents already has that name.
-pub fn unused_name(name: &str, documents: &[String]) -> String {
-    let used: BTreeSet<String> = documents.iter().filter_map(|text| name_in(text)).collect();
-    let (mut candidate, mut number) = (name.to_owned(), 1);
-    while used.contains(&candidate) {
-        number += 1;
-        candidate = format!("{name} {number}");
+/// The key of one kind for a plan or a fleet.
+pub fn key(prefix: &str, id: &str) -> String {
+    [prefix, id].concat()
+}
+
+/// The versions of all plans, newest first.
+pub fn all_versions(shelf: &impl Shelf) -> Vec<Version> {
+    let mut versions: Vec<Version> = Vec::new();
+    for version in shelf.keys().into_iter().filter_map(Version::of) {
+        let is_newer = |known: &Version| (known.time, &known.key) > (version.time, &version.key);
+        versions.insert(versions.partition_point(is_newer), version);
     }
-    candidate
+    versions
 }
 
 /// The name of the plan in a document: it stands near the beginning.
@@ -404,7 +361,7 @@ pub fn name_in(document: &str) -> Option<String> {
 }
 
 /// A sum over a text that another text is very unlikely to have (FNV-1a).
-fn sum(text: &str) -> u64 {
+pub fn sum(text: &str) -> u64 {
     text.bytes().fold(0xcbf2_9ce4_8422_2325, |sum, byte| {
         (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     })

@@ -1,5 +1,5 @@
-//! Autosaves the plan shortly after each edit: the user's own to local storage, a shared one to the
-//! URL. A worker serializes it.
+//! Autosaves plans and fleets, and applies what other tabs save. The user's own plans go to browser
+//! storage, and shared ones to the address. A worker serializes them.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -8,220 +8,298 @@ use gloo_timers::callback::Timeout;
 use headroom::model::Plan;
 use yew::prelude::*;
 
+use super::answering::Same;
+use super::opening::read_fleet;
+use crate::ask::fleet_file::ToFleetFile;
 use crate::ask::proposal_link::ToSharedLink;
 use crate::ask::texts::ToDocument;
-use crate::browser::{address, storage, worker};
-use crate::state::{Action, FleetAction, Model, Notice, Offer};
+use crate::browser::listen::StorageChange;
+use crate::browser::storage::{self, library, now};
+use crate::browser::worker;
+use crate::dialogs::unsaved::not_saved;
+use crate::state::place::Id;
+use crate::state::{Action, Clusters, Document, FleetAction, Model, Notice, Origin};
 use crate::tabs::{Decided, Heard, Stored};
-use crate::versions::{MAX_GUARDED, Unkept};
 
-/// So long the plan must stand still, in milliseconds. One worker answers in turn, so this is a little longer than
-/// the pause before the verdict is asked for.
-const MOMENT: u32 = super::answering::PAUSE + 50;
+/// The delay after an edit, in milliseconds. One worker answers in turn, so this is a little longer
+/// than the pause before the verdict is requested.
+const DELAY: u32 = super::answering::PAUSE + 50;
 
-/// Keeps the plan.
+/// Saves what has changed.
 pub struct Keeper {
     /// The newest state.
     model: RefCell<Model>,
-    /// The user's own plan that was kept last.
-    own: RefCell<Rc<Plan>>,
-    /// The shared plan that was kept last.
-    shared: RefCell<Option<Rc<Plan>>>,
-    /// How often another plan had been opened when the user's own was last kept.
-    opened: Cell<u32>,
-    /// Whether the user was told that nothing can be kept.
-    told: Cell<bool>,
-    /// How often another tab has stored a plan.
-    heard: Cell<u32>,
+    /// The last saved state of each plan, with the place where it was saved.
+    saved: RefCell<Vec<(Id, Origin, Rc<Plan>)>>,
+    /// The open fleet, and the number of its clusters that are saved or being saved.
+    saved_clusters: RefCell<(Id, usize)>,
+    /// The last report inputs from another tab, which must not be written back.
+    heard_report: RefCell<Option<Vec<(String, String)>>>,
+    /// The number of fleets that the worker is writing.
+    writing: Cell<usize>,
+    /// The number of unsaved texts that the user knows of.
+    reported: Cell<usize>,
+    /// The number of merges with other tabs.
+    merges: Cell<u32>,
     dispatch: Callback<Action>,
 }
 
 impl Keeper {
-    /// Keeps what has changed since the plan was opened.
+    /// The newest state.
+    pub fn model(&self) -> Model {
+        self.model.borrow().clone()
+    }
+
+    /// Saves every change without delay.
     pub fn keep_now(self: &Rc<Self>) {
-        let opened = self.model.borrow().opened;
-        if let Some(plan) = self.unsaved_own() {
-            let (keeper, asked, heard) = (self.clone(), plan.clone(), self.heard.get());
-            worker::ask(ToDocument::Compact, Some(&asked), move |text| {
-                if keeper.heard.get() == heard {
-                    keeper.keep_own(plan, opened, text.as_deref());
-                } else {
-                    // The text lacks what another tab has stored meanwhile.
-                    keeper.keep_now();
-                }
-            });
+        let model = self.model();
+        if let Some(fleet) = &model.clusters {
+            self.save_clusters(fleet);
         }
-        if let Some(plan) = self.unsaved_shared() {
-            let (keeper, asked) = (self.clone(), plan.clone());
-            let question = ToSharedLink {
-                with_names: true,
-                proposed: None,
-            };
-            worker::ask(question, Some(&asked), move |text| match text {
-                Some(link) => keeper.keep_shared(plan, &link),
-                None => keeper.tell_unavailable(),
-            });
-        }
-    }
-
-    /// Whether something differs from what is kept.
-    pub fn has_unsaved(&self) -> bool {
-        self.unsaved_own().is_some() || self.unsaved_shared().is_some()
-    }
-
-    /// Another tab has stored a plan: its changes are taken over, beside those of this tab.
-    pub fn heard(&self, theirs: &Stored) {
-        self.heard.set(self.heard.get() + 1);
-        let model = self.model.borrow().clone();
-        let is_own = model.has_cluster() && model.own_plan().is_some() && !model.is_shared();
-        let mine = is_own.then(|| &**model.plan());
-        let notice = match storage::hear(mine, theirs) {
-            Err(unkept) => Some(not_kept(unkept).offering(Offer::Versions)),
-            Ok(Heard::Nothing) => None,
-            Ok(Heard::Another) => Some(Notice::foreign()),
-            Ok(Heard::Joined(joined)) => {
-                if joined.is_theirs {
-                    self.own.replace(joined.plan.clone());
-                }
-                if storage::is_replaced_by_other_tab() {
-                    self.dispatch.emit(Action::Fleet(FleetAction::Detach));
-                }
-                self.dispatch.emit(Action::Merge(joined.plan));
-                joined.conflict.map(|decided| match decided {
-                    Decided::Here => Notice::conflict(),
-                    Decided::There => Notice::overruled(),
-                })
+        for document in model.documents().filter(|one| self.is_changed(one)) {
+            if document.origin == Origin::Shared {
+                self.save_link(document);
+            } else {
+                self.save_plan(document);
             }
+        }
+    }
+
+    /// Whether closing the tab would lose something.
+    pub fn has_unsaved(&self) -> bool {
+        let model = self.model.borrow();
+        let has_new_clusters = |fleet: &Clusters| self.first_unsaved(fleet) < fleet.entries.len();
+        model.documents().any(|one| self.is_changed(one))
+            || model.clusters.as_ref().is_some_and(has_new_clusters)
+            || self.writing.get() > 0
+            || library(|library| library.unsaved_count()) > 0
+    }
+
+    fn last_saved(&self, document: &Document) -> Option<Rc<Plan>> {
+        let saved = self.saved.borrow();
+        let found = saved
+            .iter()
+            .find(|(id, origin, _)| *id == document.id && *origin == document.origin);
+        found
+            .map(|(.., plan)| plan)
+            .or(document.loaded.as_ref())
+            .cloned()
+    }
+
+    fn is_changed(&self, document: &Document) -> bool {
+        let is_current = |saved: Rc<Plan>| Rc::ptr_eq(&saved, document.plan());
+        matches!(document.origin, Origin::Own | Origin::Shared)
+            && !self.last_saved(document).is_some_and(is_current)
+    }
+
+    fn set_saved(&self, id: &Id, origin: Origin, plan: Rc<Plan>) {
+        let mut saved = self.saved.borrow_mut();
+        saved.retain(|(known, ..)| known != id);
+        saved.push((id.clone(), origin, plan));
+    }
+
+    fn save_plan(self: &Rc<Self>, document: &Document) {
+        let (id, plan, base) = (
+            document.id.clone(),
+            document.plan().clone(),
+            document.loaded.clone(),
+        );
+        let (keeper, merges) = (self.clone(), self.merges.get());
+        worker::ask(ToDocument::Compact, Some(document.plan()), move |text| {
+            let is_deleted = keeper.model.borrow().find_plan(&id).is_none();
+            if is_deleted || keeper.merges.get() != merges {
+                // The text is outdated.
+                return keeper.keep_now();
+            }
+            let Some(text) = text else {
+                return keeper.report_failed_worker();
+            };
+            library(|library| library.put_plan(&id, base.as_deref(), &plan, text, now()));
+            keeper.set_saved(&id, Origin::Own, plan);
+            keeper.flush();
+        });
+    }
+
+    fn save_link(self: &Rc<Self>, document: &Document) {
+        let (keeper, id, plan) = (self.clone(), document.id.clone(), document.plan().clone());
+        let request = ToSharedLink {
+            with_names: true,
+            proposed: None,
         };
-        if let Some(notice) = notice {
-            self.dispatch.emit(Action::Notify(notice));
+        worker::ask(request, Some(document.plan()), move |link| {
+            let Some(link) = link else {
+                return keeper.report_failed_worker();
+            };
+            keeper.set_saved(&id, Origin::Shared, plan);
+            keeper.dispatch.emit(Action::Linked(id, link.into()));
+        });
+    }
+
+    fn first_unsaved(&self, fleet: &Clusters) -> usize {
+        let (id, count) = &*self.saved_clusters.borrow();
+        fleet.loaded.max(if *id == fleet.id { *count } else { 0 })
+    }
+
+    fn save_clusters(self: &Rc<Self>, fleet: &Clusters) {
+        let first = self.first_unsaved(fleet);
+        if first >= fleet.entries.len() {
+            return;
+        }
+        let (keeper, id, mut export) = (self.clone(), fleet.id.clone(), fleet.export());
+        export.members.drain(..first);
+        self.saved_clusters
+            .replace((id.clone(), fleet.entries.len()));
+        self.writing.set(self.writing.get() + 1);
+        worker::ask(
+            ToFleetFile(export, fleet.what.to_string()),
+            None,
+            move |text| {
+                keeper.writing.set(keeper.writing.get() - 1);
+                let Some(text) = text else {
+                    keeper.saved_clusters.replace((id, first));
+                    return keeper.report_failed_worker();
+                };
+                library(|library| library.put_clusters(&id, text));
+                keeper.flush();
+            },
+        );
+    }
+
+    fn save_report(&self, fleet: &Id, report: &[(String, String)]) {
+        let is_own = self.heard_report.take().as_deref() != Some(report);
+        if is_own && library(|library| library.report(fleet)).unwrap_or_default() != report {
+            library(|library| library.put_report(fleet, report));
+        }
+        self.flush();
+    }
+
+    /// Writes to storage. A refusal is reported once for each plan, and withdrawn after a success.
+    fn flush(&self) {
+        let result = storage::flush();
+        let unsaved = library(|library| library.unsaved_count());
+        match (result, self.reported.replace(unsaved)) {
+            (Err(cause), reported) if reported < unsaved => self.notify(not_saved(cause)),
+            (Ok(()), 1..) => self.dispatch.emit(Action::Saved),
+            _ => {}
         }
     }
 
-    fn unsaved_own(&self) -> Option<Rc<Plan>> {
-        let model = self.model.borrow();
-        let (plan, touched) = model.own();
-        let is_kept = Rc::ptr_eq(plan, &self.own.borrow());
-        (touched && !is_kept).then(|| plan.clone())
-    }
-
-    fn unsaved_shared(&self) -> Option<Rc<Plan>> {
-        let model = self.model.borrow();
-        let plan = model.shared().filter(|_| model.touched)?;
-        let kept = self.shared.borrow();
-        let is_kept = kept.as_ref().is_some_and(|kept| Rc::ptr_eq(plan, kept));
-        (!is_kept).then(|| plan.clone())
-    }
-
-    fn keep_shared(&self, plan: Rc<Plan>, link: &str) {
-        // The user may have gone back to the own plan meanwhile.
-        if self.model.borrow().is_shared() {
-            address::keep_plan(Some(link));
-            self.shared.replace(Some(plan));
+    /// Applies another tab's change, if this tab has the plan or the fleet with that ID.
+    pub fn heard(self: &Rc<Self>, id: Id, change: StorageChange) {
+        let model = self.model();
+        let is_open_fleet = model.clusters.as_ref().is_some_and(|fleet| fleet.id == id);
+        let dispatch = self.dispatch.reform(Action::Fleet);
+        match change {
+            StorageChange::Plan(theirs) => self.merge(model, id, &theirs),
+            StorageChange::Fleet if is_open_fleet => read_fleet(
+                id,
+                Box::new(move |read| {
+                    if let Some(Ok(fleet)) = read {
+                        dispatch.emit(FleetAction::Reloaded(fleet));
+                    }
+                }),
+            ),
+            StorageChange::Report if is_open_fleet => {
+                let report = library(|library| library.report(&id));
+                self.heard_report.replace(report.clone());
+                dispatch.emit(FleetAction::Report(report.unwrap_or_default()));
+            }
+            StorageChange::Deleted => {
+                if is_open_fleet || model.document().id == id {
+                    self.notify(Notice::note(
+                        "The open plan or fleet was deleted in another tab.",
+                    ));
+                }
+                self.dispatch.emit(Action::Deleted(id));
+            }
+            StorageChange::Fleet | StorageChange::Report => {}
         }
     }
 
-    fn keep_own(&self, plan: Rc<Plan>, opened: u32, document: Option<&str>) {
-        let Some(document) = document else {
-            return self.tell_unavailable();
+    fn merge(&self, model: Model, id: Id, theirs: &Stored) {
+        let Some(mine) = model.find_plan(&id) else {
+            return;
         };
-        let is_another = self.opened.get() != opened;
-        if let Err(unkept) = storage::keep_plan(&plan, document, is_another) {
-            return self.tell(not_kept(unkept).offering(Offer::Versions));
-        }
-        if self.is_unedited_cluster(&plan) {
-            storage::mark_only_viewed();
-        }
-        self.opened.set(opened);
-        self.own.replace(plan);
-        self.told.set(false);
-        if !self.model.borrow().is_shared() {
-            address::keep_plan(None);
+        self.merges.set(self.merges.get() + 1);
+        let document = model.documents().find(|one| one.id == id);
+        let base = document.and_then(|one| one.loaded.as_ref()).unwrap_or(mine);
+        match library(|library| library.merge(&id, base, mine, theirs, now())) {
+            Err(cause) => self.notify(not_saved(cause)),
+            Ok(Heard::Nothing) => {}
+            Ok(Heard::Another) => self.notify(Notice::foreign()),
+            Ok(Heard::Joined(joined)) => {
+                // Even an unchanged plan is saved again if the other tab's text lacks its edits.
+                let saved = if joined.is_theirs {
+                    joined.plan.clone()
+                } else {
+                    Rc::new(Plan::clone(base))
+                };
+                self.set_saved(&id, Origin::Own, saved);
+                // The next change may arrive before the next render.
+                let merge = Action::Merge(id, joined.plan);
+                let merged = Rc::new(model).reduce(merge.clone());
+                self.model.replace(Rc::unwrap_or_clone(merged));
+                self.dispatch.emit(merge);
+                match joined.conflict {
+                    Some(Decided::Here) => self.notify(Notice::conflict()),
+                    Some(Decided::There) => self.notify(Notice::overruled()),
+                    None => {}
+                }
+            }
         }
     }
 
-    fn is_unedited_cluster(&self, plan: &Rc<Plan>) -> bool {
-        let model = self.model.borrow();
-        let mut entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
-        entries.any(|entry| entry.has(plan) && !entry.is_edited())
-    }
-
-    fn tell_unavailable(&self) {
-        self.tell(Notice::failure(
+    fn report_failed_worker(&self) {
+        self.notify(Notice::failure(
             "Changes are not being saved. Save the plan as a file, then reload the page.",
         ));
     }
 
-    fn tell(&self, notice: Notice) {
-        if !self.told.replace(true) {
-            self.dispatch.emit(Action::Notify(notice));
-        }
+    fn notify(&self, notice: Notice) {
+        self.dispatch.emit(Action::Notify(notice));
     }
 }
 
-/// What it means that a plan was not stored.
-fn not_kept(unkept: Unkept) -> Notice {
-    let what_to_do = match unkept {
-        Unkept::Refused => {
-            "Browser storage is full or blocked. Save the plan as a file before you leave, or \
-             delete old versions."
-                .to_owned()
-        }
-        Unkept::TooMany => format!(
-            "Browser storage contains {MAX_GUARDED} versions that are unreadable or from other \
-             tabs. These are never deleted automatically, so delete the ones you do not need."
-        ),
-    };
-    Notice {
-        details: vec![
-            what_to_do,
-            "Plans saved earlier are not affected.".to_owned(),
-        ],
-        ..Notice::failure("The plan could not be saved in this browser.")
-    }
-}
-
-/// Keeps the plan a moment after each change.
+/// Saves an edit after a short delay, and a new plan or fleet immediately.
 #[hook]
 pub fn use_keeping(model: &Model, dispatch: &Callback<Action>) -> Rc<Keeper> {
     let keeper = use_memo((), |()| Keeper {
         model: RefCell::new(model.clone()),
-        own: RefCell::new(model.own().0.clone()),
-        shared: RefCell::default(),
-        opened: Cell::new(model.opened),
-        told: Cell::new(false),
-        heard: Cell::new(0),
+        saved: RefCell::default(),
+        saved_clusters: RefCell::default(),
+        heard_report: RefCell::default(),
+        writing: Cell::new(0),
+        reported: Cell::new(0),
+        merges: Cell::new(0),
         dispatch: dispatch.clone(),
     });
-    // What another plan takes the place of is kept first, with its last change.
-    if keeper.model.borrow().opened != model.opened {
-        keeper.keep_now();
-    }
     keeper.model.replace(model.clone());
-    let pointer = |plan: &Rc<Plan>| Rc::as_ptr(plan);
-    let (own, own_touched) = model.own();
-    let state = (
-        pointer(own),
-        own_touched,
-        model.shared().map(pointer),
-        model.touched,
-        model.importing.is_some(),
-    );
+    let (document, fleet) = (model.document(), model.clusters.as_ref());
     {
         let keeper = keeper.clone();
-        use_effect_with(state, move |_| {
-            let timer = if keeper.has_unsaved() {
-                Some(Timeout::new(MOMENT, move || keeper.keep_now()))
-            } else {
-                // The user went back to the own plan, or the link was refused. An inventory stays in the
-                // address while it is looked at.
-                let model = keeper.model.borrow();
-                if !model.is_shared() && model.importing.is_none() {
-                    address::keep_plan(None);
-                }
-                None
-            };
-            move || drop(timer)
+        let clusters = fleet.map(|fleet| (fleet.id.clone(), fleet.entries.len()));
+        use_effect_with(
+            (document.id.clone(), document.origin, clusters),
+            move |_| keeper.keep_now(),
+        );
+    }
+    {
+        let keeper = keeper.clone();
+        use_effect_with(
+            (Same(model.plan().clone()), keeper.merges.get()),
+            move |_| {
+                let timer = Timeout::new(DELAY, move || keeper.keep_now());
+                move || drop(timer)
+            },
+        );
+    }
+    {
+        let keeper = keeper.clone();
+        let report = fleet.map(|fleet| (fleet.id.clone(), fleet.report.clone()));
+        use_effect_with(report, move |report| {
+            if let Some((id, report)) = report {
+                keeper.save_report(id, report);
+            }
         });
     }
     keeper

@@ -2,18 +2,19 @@
 //!
 //! | Module | Role |
 //! |---|---|
-//! | [`opening`] | Loads the initial plan and later external input |
+//! | [`opening`] | Reads what an address names |
 //! | [`answering`] | Schedules the assessment of each plan |
-//! | [`judging`], [`fleet_storage`] | Assess and store the clusters of an export |
+//! | [`judging`] | Assesses the clusters of an export |
 //! | [`proposing`] | Assesses the proposal and keeps it in the URL |
-//! | [`keep`] | Saves the plan to local storage or the URL |
+//! | [`keep`] | Saves plans and fleets |
+//! | [`location`] | Writes the address |
 //! | [`remarks`] | Saves and restores the remarks of an import |
 //! | [`navigation`], [`top`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
 mod answering;
-mod fleet_storage;
 mod judging;
 mod keep;
+mod location;
 mod navigation;
 mod notices;
 mod opening;
@@ -71,10 +72,9 @@ pub fn App(props: &AppProps) -> Html {
     answering::use_answers(&model, &dispatch);
     proposing::use_proposal(&model, &dispatch);
     judging::use_judging(&model, &dispatch);
-    fleet_storage::use_fleet_storage(&model, &dispatch);
     remarks::use_stored_remarks(&model, &dispatch);
     notices::use_passing(&model.notices, &dispatch);
-    use_effect_with(model.look.clone(), address::show);
+    location::use_location(&model);
     use_effect_with(model.route().key, |_| page::show_view());
     let name = model.has_cluster().then(|| model.plan().name.clone());
     use_effect_with(name, |name| {
@@ -86,11 +86,12 @@ pub fn App(props: &AppProps) -> Html {
         use_effect_with((), move |()| {
             // Somebody may have changed the address while the page was loading.
             if address::has_moved() {
-                opening::follow_address(&dispatch);
+                opening::follow_address(&keeper.model(), &dispatch);
             }
             let listeners = listen::gestures(move |gesture| match gesture {
                 Gesture::Leaving => keeper.keep_now(),
-                Gesture::Stored(theirs) => keeper.heard(&theirs),
+                Gesture::Address => opening::follow_address(&keeper.model(), &dispatch),
+                Gesture::Stored(id, change) => keeper.heard(id, change),
                 Gesture::Closing(event) => {
                     if keeper.has_unsaved() {
                         event.prevent_default();
@@ -128,7 +129,8 @@ pub fn App(props: &AppProps) -> Html {
             <div>
                 if let Some((texts, what)) = &model.importing {
                     <Import texts={texts.clone()} what={what.clone()} plan={model.plan().clone()}
-                        revision={revision(&model, texts)} dispatch={dispatch.clone()} />
+                        revision={revision(&model, texts)} fleet={model.clusters.as_ref().map(|fleet| fleet.what.clone())}
+                        dispatch={dispatch.clone()} />
                 }
             </div>
             <div>
@@ -143,11 +145,10 @@ pub fn App(props: &AppProps) -> Html {
 /// What a gesture means.
 fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
     match gesture {
-        Gesture::Address => opening::follow_address(dispatch),
         Gesture::Undo => dispatch.emit(Action::Undo),
         Gesture::Redo => dispatch.emit(Action::Redo),
         Gesture::Dropped(files) => open_files(&files, dispatch),
-        Gesture::Pasted(text) => match address::with_proposal(&text) {
+        Gesture::Pasted(text) => match address::to_enter(&text) {
             Some(fragment) => address::enter(fragment),
             None => dispatch.emit(Action::open_text(&text, "the pasted text")),
         },
@@ -160,7 +161,11 @@ fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
             let notice = Notice::note("A new version of Headroom is available.");
             dispatch.emit(Action::Notify(notice.offering(Offer::NewVersion)));
         }
-        Gesture::Stored(_) | Gesture::Leaving | Gesture::Closing(_) | Gesture::Help => {}
+        Gesture::Address
+        | Gesture::Stored(..)
+        | Gesture::Leaving
+        | Gesture::Closing(_)
+        | Gesture::Help => {}
     }
 }
 

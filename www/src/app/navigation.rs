@@ -56,7 +56,7 @@ pub fn sidebar(page: Page<'_>) -> Html {
 fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: Entry) -> Html {
     let (name, question, icon) = entry;
     html! {
-        <a href={format!("#/{key}")} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>
+        <a href={page.href(key)} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>
             { icon.html() }
             <span><span>{ name }</span>if !question.is_empty() { <small>{ question }</small> }</span>
         </a>
@@ -74,7 +74,7 @@ fn tabs(
     }
     let tab = |(key, name, is_current): (&'static str, &'static str, bool)| {
         html! {
-            <a href={format!("#/{key}")} aria-current={is_current.then_some("page")} tabindex={stop(is_current)}
+            <a href={page.href(key)} aria-current={is_current.then_some("page")} tabindex={stop(is_current)}
                 onclick={page.on_link(key)}>{ name }</a>
         }
     };
@@ -118,6 +118,7 @@ pub fn view(page: Page<'_>) -> Html {
     let has_problems = route.needs_cluster && route.section != Section::Overview;
     html! {
         <>
+            <div>{ super::notices::address_warning(page) }</div>
             <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>
             <div><div key={route.key} {class} id="view">

@@ -1,4 +1,4 @@
-//! Notifications, and the banner for shared plans.
+//! Notifications, and the banners about the origin of the open plan.
 
 use std::rc::Rc;
 
@@ -7,9 +7,10 @@ use headroom::base::Status;
 use yew::prelude::*;
 
 use crate::browser::page::take_new_version;
+use crate::dialogs::unsaved::download_unsaved;
 use crate::kit::{Icon, icon, sends};
 use crate::page::{Opened, Page};
-use crate::state::{Action, Notice, Offer, Tone, example};
+use crate::state::{Action, AddressWarning, Notice, Offer, Origin, Tone, example};
 
 /// How long a confirmation stays, in milliseconds. One with a button to act on stays longer.
 fn duration(notice: &Notice) -> u32 {
@@ -77,7 +78,8 @@ fn words(offer: Offer) -> &'static str {
     match offer {
         Offer::StartAfresh => "Start over",
         Offer::Undo => "Undo",
-        Offer::Versions => "Versions",
+        Offer::Versions => "Saved plans",
+        Offer::Download => "Download",
         Offer::NewVersion => "Reload",
     }
 }
@@ -86,6 +88,7 @@ fn on_offer(page: Page<'_>, offer: Offer, at: usize) -> Callback<MouseEvent> {
     let dispatch = page.dispatch.clone();
     match offer {
         Offer::Versions => sends(page.open, Opened::Versions),
+        Offer::Download => Callback::from(move |_| download_unsaved(&dispatch)),
         Offer::NewVersion => Callback::from(|_| take_new_version()),
         Offer::Undo => Callback::from(move |_| {
             dispatch.emit(Action::Dismiss(at));
@@ -97,6 +100,39 @@ fn on_offer(page: Page<'_>, offer: Offer, at: usize) -> Callback<MouseEvent> {
             let plan = Rc::new(example::plan());
             dispatch.emit(Action::Open(plan, notice.offering(Offer::Undo)));
         }),
+    }
+}
+
+/// The banner for an address that does not contain what its sender saw.
+pub fn address_warning(page: Page<'_>) -> Html {
+    let model = page.model;
+    let Some(warning) = &model.warning else {
+        return Html::default();
+    };
+    let no_cluster = "The address contains no cluster.";
+    let (result, reason) = match warning {
+        AddressWarning::Unknown(_) => (
+            "The cluster in this address is not available in this browser.",
+            "It was saved in another browser, or deleted.",
+        ),
+        AddressWarning::NoFleet => ("These are your own clusters.", no_cluster),
+        AddressWarning::NoPlan(Origin::Own) => ("This is your own plan.", no_cluster),
+        AddressWarning::NoPlan(Origin::Shared) => {
+            ("This plan is from an earlier link.", no_cluster)
+        }
+        AddressWarning::NoPlan(Origin::Example | Origin::Blank) => {
+            ("This is an example.", no_cluster)
+        }
+    };
+    html! {
+        <section class="notice address-warning no-print" aria-label="About this address">
+            { Icon::Info.html() }
+            <p class="notice-text"><b>{ result }</b>{ format!(" {reason} Ask the sender to use Share.") }</p>
+            if !model.is_unknown_address() {
+                <button type="button" class="quiet" onclick={sends(page.dispatch, Action::DismissWarning)}
+                    aria-label="Hide this note">{ "✕" }</button>
+            }
+        </section>
     }
 }
 

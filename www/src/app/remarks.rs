@@ -11,13 +11,22 @@ use crate::state::{Action, Model};
 /// Keeps the model's remarks and browser storage in step.
 #[hook]
 pub fn use_stored_remarks(model: &Model, dispatch: &Callback<Action>) {
-    let own = (!model.is_shared()).then(|| model.own().0.clone());
+    // A fleet stores the remarks of its clusters.
+    let is_cluster = model
+        .clusters
+        .as_ref()
+        .is_some_and(|fleet| fleet.open.is_some());
+    let own = (!model.is_shared() && !is_cluster).then(|| model.plan().clone());
     let current = own.as_ref().and(model.remarks()).cloned();
     let saved = use_mut_ref(|| None::<(u32, Remarks)>);
     {
         let (own, dispatch) = (own.clone(), dispatch.clone());
         use_effect_with(
-            (model.opened, own.is_some(), current.is_some()),
+            (
+                model.document().id.clone(),
+                own.is_some(),
+                current.is_some(),
+            ),
             move |(.., has_remarks)| {
                 let plan = own.filter(|_| !has_remarks);
                 let stored = plan.and_then(|plan| {

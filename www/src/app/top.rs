@@ -38,7 +38,7 @@ pub fn bar(page: Page<'_>) -> Html {
         <header class="top">
             <button type="button" class="skip" onclick={|_| { page::focus("answers"); }}>{ "Skip to the content" }</button>
             if model.clusters.is_some() && section != Section::Fleet {
-                <a class="up" href="#/clusters" onclick={page.on_link("clusters")} aria-label="All clusters">
+                <a class="up" href={page.href("clusters")} onclick={page.on_link("clusters")} aria-label="All clusters">
                     { Icon::Clusters.html() }<span>{ "All clusters" }</span>{ Icon::Chevron.html() }
                 </a>
             }
@@ -54,8 +54,12 @@ pub fn bar(page: Page<'_>) -> Html {
                         title="Undo (Ctrl+Z)" aria-label="Undo">{ Icon::Undo.html() }</button>
                     <button type="button" class="quiet desktop-only" onclick={sends(dispatch, Action::Redo)} disabled={!model.can_redo()}
                         title="Redo (Ctrl+Shift+Z)" aria-label="Redo">{ Icon::Redo.html() }</button>
-                    <a class="button" href="#/short" onclick={page.on_link("short")}>{ Icon::Report.html() }<span>{ "Report" }</span></a>
+                    <a class="button" href={page.href("short")} onclick={page.on_link("short")}>{ Icon::Report.html() }<span>{ "Report" }</span></a>
                     <button type="button" onclick={sends(page.open, Opened::Share)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>
+                </div>
+            } else if model.clusters.is_some() && section == Section::Fleet {
+                <div class="actions" role="group" aria-label="Actions">
+                    <button type="button" onclick={sends(page.open, Opened::ShareFleet)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>
                 </div>
             }
         </header>

@@ -8,7 +8,6 @@ use headroom::format::import::{
     ClusterOpened, Each, Gathered, Options, each_of, gather, open_each, plans_in,
 };
 use headroom::format::report::fleet::row;
-use headroom::format::{document, plans};
 use headroom::model::Plan;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom::report::utilization::Utilization;
@@ -29,6 +28,8 @@ pub struct Member {
     pub plan: Result<Shared<Plan>, String>,
     /// What the import assumed or skipped in this cluster.
     pub remarks: Vec<String>,
+    /// Whether the plan was edited after its import.
+    pub is_edited: bool,
 }
 
 impl Member {
@@ -37,6 +38,7 @@ impl Member {
             name: plan.name.clone(),
             plan: Ok(Shared::new(plan)),
             remarks: sentences(problems),
+            is_edited: false,
         }
     }
 
@@ -45,6 +47,7 @@ impl Member {
             name,
             plan: Err(problem.cause),
             remarks: Vec::new(),
+            is_edited: false,
         }
     }
 }
@@ -59,6 +62,8 @@ pub struct Export {
     pub members: Vec<Member>,
     /// What the import assumed or skipped in all clusters.
     pub remarks: Vec<String>,
+    /// The inputs of the client report.
+    pub report: Vec<(String, String)>,
 }
 
 impl From<Each> for Export {
@@ -73,6 +78,7 @@ impl From<Each> for Export {
         Export {
             members: each.clusters.into_iter().map(member).collect(),
             remarks: sentences(&each.problems),
+            report: Vec::new(),
         }
     }
 }
@@ -208,37 +214,6 @@ impl Ask for JudgeAll {
     }
 }
 
-/// Writes plans as one fleet file.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct ToFleetFile(pub Vec<Shared<Plan>>);
-
-impl Ask for ToFleetFile {
-    type Answer = String;
-
-    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
-        let documents = self.0.iter().map(|plan| document::encode_compact(plan));
-        plans::encode(plans::Kind::Fleet, documents.collect())
-    }
-}
-
-/// Reads the fleet file that this tab has stored, without the inventory module.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct ResumeFleet(pub String);
-
-impl Ask for ResumeFleet {
-    /// Empty if the text is not a fleet file.
-    type Answer = Vec<Member>;
-
-    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(Vec<Member>)) -> Vec<Member> {
-        let member = |text: &String| match document::decode(text) {
-            Ok(plan) => Member::new(plan, &[]),
-            Err(problem) => Member::unreadable("Damaged plan".to_owned(), problem),
-        };
-        let texts = plans::decode(&self.0).map(|(_, texts)| texts);
-        texts.iter().flatten().map(member).collect()
-    }
-}
-
 #[cfg(test)]
 pub(crate) use tests::{TWO_CLUSTERS, export, look};
 
@@ -248,7 +223,7 @@ mod tests {
     use headroom::report::fleet::Fleet;
     use test_support::wording;
 
-    use super::{Advise, Earlier, Export, Judge, JudgeAll, ResumeFleet, ToFleetFile};
+    use super::{Advise, Earlier, Export, Judge, JudgeAll};
     use crate::ask::fixes::FindFixes;
     use crate::ask::inventory::{Look, Seen};
     use crate::ask::{Ask, WorkerCache, at_once};
@@ -318,16 +293,5 @@ mod tests {
             step.title,
             at_once(FindFixes, &plan).options[0].change.title
         );
-    }
-
-    #[test]
-    fn a_fleet_file_restores_every_plan() {
-        let desk = &mut WorkerCache::default();
-        let plans = export().members.into_iter().flat_map(|member| member.plan);
-        let plans: Vec<_> = plans.collect();
-        let text = ToFleetFile(plans.clone()).answer(desk, &mut |_| {});
-        let restored = ResumeFleet(text).answer(desk, &mut |_| {}).into_iter();
-        assert_eq!(restored.flat_map(|one| one.plan).collect::<Vec<_>>(), plans);
-        assert_eq!(ResumeFleet("{".to_owned()).answer(desk, &mut |_| {}), []);
     }
 }

@@ -14,7 +14,7 @@ use headroom::format::import::{
     Content, File, Gathered, Kind, Opened, Options, Progress, ReportedSlots, add_slot_comparison,
     detect_and_open_text, each_of, gather_telling, own_part, plans_in,
 };
-use headroom::format::{link, plans};
+use headroom::format::{document, link, plans};
 use headroom::report::blocks::TextSection;
 use headroom_import::Lists;
 use serde::{Deserialize, Serialize};
@@ -22,6 +22,7 @@ use serde::{Deserialize, Serialize};
 use self::preview::preview;
 pub use self::preview::{Group, Preview};
 use super::fleet::Export;
+use super::fleet_file::FleetFile;
 use super::{Ask, WorkerCache};
 use crate::state::open::{Arrived, Refusal};
 
@@ -64,10 +65,17 @@ impl Ask for Look {
         let mut progress = Progress::new(&mut tell);
         match plans_in(&files) {
             Some((plans::Kind::Stored, texts)) => return Seen::Plans(texts),
-            Some((plans::Kind::Fleet, texts)) => return Seen::Fleet(each_of(&texts).into()),
+            Some((plans::Kind::Fleet, texts)) => {
+                let file = files.iter().filter_map(text_of).find_map(FleetFile::parse);
+                // Only the web app lists the clusters. The names in other files may need numbering.
+                return Seen::Fleet(match file.filter(|file| !file.clusters.is_empty()) {
+                    Some(file) => file.read(document::decode),
+                    None => each_of(&texts).into(),
+                });
+            }
             None => {}
         }
-        let is_link = files.iter().any(is_link);
+        let is_link = files.iter().filter_map(text_of).any(link::looks_like_link);
         // Parsing a text takes about as long as reading its rows.
         let is_text = |file: &File| matches!(file.content, Content::Bytes(_));
         progress.step_until(if files.iter().any(is_text) { 0.5 } else { 0.05 });
@@ -185,10 +193,10 @@ impl Ask for ReadRows {
     }
 }
 
-fn is_link(file: &File) -> bool {
+fn text_of(file: &File) -> Option<&str> {
     match &file.content {
-        Content::Bytes(bytes) => std::str::from_utf8(bytes).is_ok_and(link::looks_like_link),
-        _ => false,
+        Content::Bytes(bytes) => std::str::from_utf8(bytes).ok(),
+        _ => None,
     }
 }
 

@@ -22,6 +22,7 @@
 //! | [`size`] | The hosts that a new cluster needs |
 //! | [`learn`] | Calibration from migration logs |
 //! | [`fleet`] | The status of each cluster in an inventory |
+//! | [`fleet_file`] | A fleet as a file and as a link |
 //!
 //! The main module handles requests about [`Plans`]. It loads in parts, each with the first request
 //! that needs it ([`Part`]). A separate module reads inventories ([`Files`]).
@@ -39,6 +40,7 @@ pub mod desk;
 pub mod failure;
 pub mod fixes;
 pub mod fleet;
+pub mod fleet_file;
 pub mod growth;
 pub mod inventory;
 pub mod learn;
@@ -154,6 +156,8 @@ questions! {
     /// Questions that never wait for a connection: the verdict, and what keeps the plan.
     Verdicts, First of Plans:
     assess::Assess,
+    fleet_file::ResumeFleet,
+    fleet_file::ToFleetFile,
     texts::Resume,
     texts::ToDocument,
     texts::ToPlanFile,
@@ -176,8 +180,8 @@ questions! {
     failure::ListFailures,
     fleet::Judge,
     fleet::JudgeAll,
-    fleet::ResumeFleet,
-    fleet::ToFleetFile,
+    fleet_file::ReadFleetLink,
+    fleet_file::ToFleetLink,
     proposal_link::ReadProposal,
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,

@@ -1,34 +1,65 @@
-//! The URL fragment, which stores a shared plan and the current view.
+//! The URL fragment, which identifies the plan, the fleet and the view.
 //!
 //! `#PLAN&/outage&failed=10,11` shows the Outage view of the linked plan with the tenth and
 //! eleventh hosts down. Every part is optional. Views therefore survive a reload, appear in links
 //! and work with the Back button. A calculator adds its inputs after its view, as in
 //! `#/calculator&memory=64`. A proposed change follows the plan, as in `#PLAN&proposal=…&/preview`;
 //! [`crate::ask::proposal_link`] defines its text.
+//!
+//! A saved plan and a saved fleet appear by their IDs, as in `#id=…&fleet=…&/hosts`.
 
 use std::cell::RefCell;
 
 use wasm_bindgen::JsValue;
 
+use crate::ask::fleet_file::LINK_PREFIX;
 use crate::state::Look;
+use crate::state::place::{Id, Place};
 
-/// What an address says.
+/// The parts of an address.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-struct Address {
-    /// The text of a shared plan.
-    plan: Option<String>,
+pub struct Address {
+    /// The text of a shared plan, fleet or inventory.
+    pub plan: Option<String>,
+    pub place: Place,
     /// The text of a proposed change.
-    proposal: Option<String>,
-    look: Look,
+    pub proposal: Option<String>,
+    pub look: Look,
+}
+
+/// What the app attaches to an entry of the browser's history. A pasted address has none.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Mark {
+    /// The open plan. It also identifies a shared plan or the example through later edits.
+    pub plan: Option<Id>,
+    /// Whether that plan is the example.
+    pub is_example: bool,
+}
+
+impl Mark {
+    /// The mark of the current entry.
+    pub fn present() -> Option<Mark> {
+        let text = history()?.state().ok()?.as_string()?;
+        let (id, is_example) = text.split_once(' ')?;
+        Some(Mark {
+            plan: (!id.is_empty()).then(|| id.into()),
+            is_example: is_example == "true",
+        })
+    }
+
+    fn state(&self) -> JsValue {
+        let id = self.plan.as_deref().unwrap_or_default();
+        format!("{id} {}", self.is_example).into()
+    }
+}
+
+fn history() -> Option<web_sys::History> {
+    web_sys::window()?.history().ok()
 }
 
 thread_local! {
-    /// The shared plan that the page knows of: only another one is opened.
-    static KNOWN: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The shared plan before its edits. The Back button must not reopen one of these texts.
-    static EARLIER: RefCell<Vec<String>> = RefCell::default();
-    /// What the page last read from the address, or wrote there.
-    static FOLLOWED: RefCell<Look> = RefCell::default();
+    /// The address that the app last opened or wrote.
+    static FOLLOWED: RefCell<Address> = RefCell::default();
     /// The proposal that belongs in the address.
     static PROPOSAL: RefCell<Option<String>> = const { RefCell::new(None) };
     /// Every proposal that was in the address. The Back button must not reopen one of them.
@@ -52,6 +83,10 @@ impl Address {
                     .look
                     .params
                     .push((name.to_owned(), value.to_owned()));
+            } else if let Some(id) = part.strip_prefix("id=") {
+                address.place.plan = Some(id.into());
+            } else if let Some(id) = part.strip_prefix("fleet=") {
+                address.place.fleet = Some(id.into());
             } else {
                 address.plan.get_or_insert_with(|| part.to_owned());
             }
@@ -60,7 +95,7 @@ impl Address {
     }
 
     /// What stands after `#`; empty: nothing does.
-    fn fragment(&self) -> String {
+    pub fn fragment(&self) -> String {
         let Look {
             view,
             failed,
@@ -74,32 +109,36 @@ impl Address {
             .proposal
             .as_ref()
             .map(|text| format!("proposal={text}"));
-        let parts = [self.plan.clone(), proposal, view, failed]
+        let id = self.place.plan.as_ref().map(|id| format!("id={id}"));
+        let fleet = self.place.fleet.as_ref().map(|id| format!("fleet={id}"));
+        let parts = [self.plan.clone(), id, fleet, proposal, view, failed]
             .into_iter()
             .flatten();
         parts.chain(params).collect::<Vec<_>>().join("&")
     }
 
-    fn present() -> Address {
+    /// The address in the address bar.
+    pub fn present() -> Address {
         let hash = web_sys::window().and_then(|window| window.location().hash().ok());
         Address::parse(hash.unwrap_or_default().trim_start_matches('#'))
     }
 
     /// Writes it: as a new entry of the browser's history, or in place of the present one.
-    fn write(&self, is_new: bool) {
+    fn write(&self, mark: Option<&Mark>, is_new: bool) {
         let fragment = self.fragment();
         let address = match fragment.as_str() {
             "" => page(),
             fragment => format!("{}#{fragment}", page()),
         };
-        let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else {
+        let state = mark.map_or(JsValue::NULL, Mark::state);
+        let Some(history) = history() else {
             return;
         };
         // A browser refuses this when asked too often: the address stays as it is.
         let _ = if is_new {
-            history.push_state_with_url(&JsValue::NULL, "", Some(&address))
+            history.push_state_with_url(&state, "", Some(&address))
         } else {
-            history.replace_state_with_url(&JsValue::NULL, "", Some(&address))
+            history.replace_state_with_url(&state, "", Some(&address))
         };
     }
 }
@@ -120,13 +159,18 @@ pub fn link(shared: &str) -> String {
     format!("{}#{}", page(), address.fragment())
 }
 
-/// The fragment of a text that is one link to a plan with a proposed change.
-pub fn with_proposal(text: &str) -> Option<&str> {
+/// The fragment of a text that is one link to a fleet, to a plan with a proposed change, or to
+/// something saved. The importer reads all other links.
+pub fn to_enter(text: &str) -> Option<&str> {
     let text = text.trim();
     let (_, fragment) = text.split_once('#')?;
     let address = Address::parse(fragment);
     let is_one_link = !text.contains(char::is_whitespace);
-    (is_one_link && address.plan.is_some() && address.proposal.is_some()).then_some(fragment)
+    let is_for_app = match &address.plan {
+        Some(text) => address.proposal.is_some() || text.starts_with(LINK_PREFIX),
+        None => address.place != Place::default(),
+    };
+    (is_one_link && is_for_app).then_some(fragment)
 }
 
 /// Opens a fragment as if the user had entered it in the address bar.
@@ -150,7 +194,7 @@ pub fn new_proposal(has_new_plan: bool) -> Option<String> {
 
 /// Puts this proposal in the address, or none. A link that the user has just entered is left alone.
 pub fn keep_proposal(proposal: Option<String>) {
-    if has_new_plan() {
+    if FOLLOWED.with_borrow(|known| known.plan != plan()) {
         return;
     }
     PAST_PROPOSALS.with_borrow_mut(|past| {
@@ -164,7 +208,7 @@ pub fn keep_proposal(proposal: Option<String>) {
             proposal,
             ..present
         }
-        .write(false);
+        .write(Mark::present().as_ref(), false);
     }
 }
 
@@ -173,97 +217,51 @@ pub fn plan() -> Option<String> {
     Address::present().plan
 }
 
-/// The text of a shared plan that was not opened yet.
-pub fn new_plan() -> Option<String> {
-    let plan = plan();
-    if is_earlier(plan.as_ref()) {
-        let plan = KNOWN.with_borrow(Clone::clone);
-        Address {
-            plan,
-            ..Address::present()
-        }
-        .write(false);
-        return None;
-    }
-    let known = KNOWN.replace(plan.clone());
-    if known != plan {
-        EARLIER.take();
-    }
-    plan.filter(|plan| known.as_ref() != Some(plan))
-}
-
-/// Whether there is a shared plan that was not opened yet.
-pub fn has_new_plan() -> bool {
-    let plan = plan();
-    plan.is_some() && !is_earlier(plan.as_ref()) && KNOWN.with_borrow(|known| *known != plan)
-}
-
-fn is_earlier(plan: Option<&String>) -> bool {
-    plan.is_some_and(|plan| EARLIER.with_borrow(|earlier| earlier.contains(plan)))
-}
-
-/// Has this shared plan in the address, or none. One that somebody has just put there is opened first.
-pub fn keep_plan(plan: Option<&str>) {
-    if has_new_plan() {
-        return;
-    }
-    let plan = plan.map(str::to_owned);
-    let before = KNOWN.replace(plan.clone());
-    EARLIER.with_borrow_mut(|earlier| {
-        earlier.extend(before);
-        earlier.retain(|text| plan.as_ref().is_some_and(|plan| plan != text));
-    });
-    let present = Address::present();
-    if present.plan != plan {
-        Address { plan, ..present }.write(false);
-    }
-}
-
-/// Whether the address says something else than what the page has read and written there.
+/// Whether the address differs from the one that the app last opened or wrote.
 pub fn has_moved() -> bool {
-    has_new_plan() || FOLLOWED.with_borrow(|followed| *followed != look())
+    let present = Address::present();
+    FOLLOWED.with_borrow(|known| {
+        (&known.plan, &known.place, &known.look) != (&present.plan, &present.place, &present.look)
+    })
 }
 
-/// What the address says is looked at.
+/// The view in the address.
 pub fn look() -> Look {
     Address::present().look
 }
 
-/// What the address says is looked at, for a page that shows it from now on.
-pub fn follow_look() -> Look {
-    let look = look();
-    FOLLOWED.set(look.clone());
-    look
+/// Records that the app has opened this address.
+pub fn set_followed(address: Address) {
+    FOLLOWED.set(address);
 }
 
-/// Has in the address what is looked at. Another view is a step of the browser's history.
+/// Writes an address with the current proposal, as a new step of the history or in place.
 ///
-/// Who goes back twice at once has changed the address again before the page has drawn the first
-/// step. That address is followed next, and must not be written over.
-pub fn show(look: &Look) {
-    let present = Address::present();
-    if FOLLOWED.with_borrow(|followed| *followed != present.look) {
+/// After two quick presses of Back, the address has changed again before the first step is drawn.
+/// That address is followed next, and must not be overwritten.
+pub fn show(mut address: Address, mark: &Mark, is_step: bool) {
+    if has_moved() {
         return;
     }
-    if present.look != *look {
-        FOLLOWED.set(look.clone());
-        let is_new = present.look.view != look.view;
-        let look = look.clone();
-        Address { look, ..present }.write(is_new);
+    let present = Address::present();
+    address.proposal.clone_from(&present.proposal);
+    if address != present || Mark::present().as_ref() != Some(mark) {
+        address.write(Some(mark), is_step && address != present);
+        FOLLOWED.set(Address::present());
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Address, with_proposal};
+    use super::{Address, to_enter};
 
     #[test]
     fn only_a_single_link_with_a_plan_and_a_proposal_is_entered() {
         let fragment = "1eJx&proposal=1.2b&/preview";
         let link = format!(" https://example.com/#{fragment}\n");
-        assert_eq!(with_proposal(&link), Some(fragment));
+        assert_eq!(to_enter(&link), Some(fragment));
         for other in ["#1eJx&/preview", "#proposal=1.2b", "Name\n#1&proposal=2"] {
-            assert_eq!(with_proposal(other), None, "{other}");
+            assert_eq!(to_enter(other), None, "{other}");
         }
     }
 
@@ -273,6 +271,8 @@ mod tests {
             "",
             "1eJx-_a",
             "/night",
+            "id=0a-1&/hosts&failed=2",
+            "id=0a&fleet=0b&/size&id=3&fleet=4",
             "failed=10,11",
             "1eJx-_a&/night&failed=3",
             "1eJx-_a&proposal=1.1eJx-_a..2b&/preview",

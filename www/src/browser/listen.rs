@@ -9,6 +9,8 @@ use web_sys::{
     HtmlInputElement, KeyboardEvent, StorageEvent,
 };
 
+use crate::library::{FLEET, REPORT};
+use crate::state::place::Id;
 use crate::tabs::Stored;
 use crate::versions::{PLAN, WRITER};
 
@@ -30,12 +32,24 @@ pub enum Gesture {
     Dropped(FileList),
     /// A text was pasted, outside of texts.
     Pasted(String),
-    /// Another tab has stored this plan.
-    Stored(Stored),
+    /// Another tab has changed the plan or the fleet with this ID.
+    Stored(Id, StorageChange),
     /// The page is about to go out of sight.
     Leaving,
     /// The page is about to be closed: preventing the default asks the user first.
     Closing(Event),
+}
+
+/// What another tab has done to a saved plan or fleet.
+pub enum StorageChange {
+    /// It has saved this plan.
+    Plan(Stored),
+    /// It has added clusters.
+    Fleet,
+    /// It has changed the inputs of the client report.
+    Report,
+    /// It has deleted the plan or the fleet.
+    Deleted,
 }
 
 /// Reports gestures as long as the result lives.
@@ -130,21 +144,31 @@ fn plain_letter(event: &Event) -> Option<char> {
 }
 
 fn stored(event: &Event) -> Option<Gesture> {
-    // Who writes a plan says so first.
-    thread_local!(static WRITTEN: RefCell<String> = RefCell::default());
+    // The writer of a plan arrives before its document, and tabs may interleave different plans.
+    thread_local!(static WRITERS: RefCell<Vec<(Id, String)>> = RefCell::default());
     let event: &StorageEvent = event.dyn_ref()?;
-    let text = event.new_value()?;
-    match event.key()?.as_str() {
-        WRITER => {
-            WRITTEN.replace(text);
-            None
+    let key = event.key()?;
+    let (prefix, id) = key.split_at(key.rfind('.')? + 1);
+    let id = Id::from(id);
+    let change = match (prefix, event.new_value()) {
+        (WRITER, Some(text)) => {
+            WRITERS.with_borrow_mut(|writers| {
+                writers.retain(|(known, _)| *known != id);
+                writers.push((id, text));
+            });
+            return None;
         }
-        PLAN => Some(Gesture::Stored(Stored {
-            text,
-            writer: WRITTEN.with_borrow(String::clone),
-        })),
-        _ => None,
-    }
+        (PLAN, Some(text)) => WRITERS.with_borrow(|writers| {
+            let writer = writers.iter().find(|(known, _)| *known == id);
+            let writer = writer.map(|(_, text)| text.clone()).unwrap_or_default();
+            StorageChange::Plan(Stored { text, writer })
+        }),
+        (FLEET, Some(_)) => StorageChange::Fleet,
+        (REPORT, Some(_)) => StorageChange::Report,
+        (PLAN | FLEET, None) => StorageChange::Deleted,
+        _ => return None,
+    };
+    Some(Gesture::Stored(id, change))
 }
 
 fn pasted(event: &Event) -> Option<Gesture> {

@@ -34,7 +34,7 @@ pub fn Examples(about: &AboutPlan) -> Html {
     };
     html! {
         <Dialog title="Examples" class="examples" on_close={&about.on_close}>
-            <p class="soft">{ "An example replaces the open cluster. You can undo it." }</p>
+            <p class="soft">{ "An example opens as a new plan. Your own plans stay saved." }</p>
             <ul>{ for example::EXAMPLES.iter().map(row) }</ul>
             <form method="dialog"><button>{ "Close" }</button></form>
         </Dialog>

@@ -5,7 +5,8 @@ pub mod exports;
 pub mod import;
 mod keys;
 mod settings;
-mod share;
+pub mod share;
+pub mod unsaved;
 pub mod versions;
 
 use yew::prelude::*;
@@ -21,10 +22,21 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
                 .model
                 .proposal()
                 .map(|one| crate::kit::Shared(one.plan.clone()));
-            html! { <share::Share plan={crate::kit::Shared(plan)} {proposed} {dispatch} {on_close} /> }
+            let content = share::Content::Plan(plan.into(), proposed);
+            html! { <share::Share {content} {dispatch} {on_close} /> }
+        }
+        Opened::ShareFleet => {
+            let Some(fleet) = page.model.clusters.clone() else {
+                return Html::default();
+            };
+            html! { <share::Share content={share::Content::Fleet(Box::new(fleet))} {dispatch} {on_close} /> }
         }
         Opened::Exports => html! { <exports::Exports {plan} {dispatch} {on_close} /> },
-        Opened::Versions => html! { <versions::Versions {plan} {dispatch} {on_close} /> },
+        Opened::Versions => {
+            let id = page.model.document().id.clone();
+            let open = page.model.has_cluster().then(|| (id, plan.into()));
+            html! { <versions::Versions {open} {dispatch} {on_close} /> }
+        }
         Opened::Settings => html! { <settings::Settings {plan} {dispatch} {on_close} /> },
         Opened::Examples => html! { <examples::Examples {plan} {dispatch} {on_close} /> },
         Opened::Keys => keys::keys(on_close),

@@ -1,4 +1,4 @@
-//! The dialog that shares a plan as a link or file.
+//! The dialog that shares a plan or a fleet as a link or file.
 
 use headroom::model::Plan;
 use headroom::units::count;
@@ -7,15 +7,18 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::exports::save;
+use crate::ask::fleet_file::{ToFleetFile, ToFleetLink};
 use crate::ask::proposal_link::ToSharedLink;
-use crate::browser::{address, clipboard, worker};
+use crate::browser::{address, clipboard, files, worker};
 use crate::kit::{Dialog, Icon, Shared, note};
-use crate::state::Action;
+use crate::state::{Action, Clusters, Notice};
 
 /// Discord truncates longer messages.
 const FITS_EVERYWHERE: usize = 2_000;
 /// Slack and others truncate longer messages.
 const FITS_MOST: usize = 4_000;
+/// The longest fleet link that is offered. Larger fleets are shared as a file.
+const MAX_FLEET_LINK: usize = 32_000;
 
 /// Whether the link was copied.
 #[derive(Clone, Copy, PartialEq)]
@@ -26,12 +29,62 @@ enum Copied {
 }
 
 /// What is shared.
+#[derive(Clone, PartialEq)]
+pub enum Content {
+    /// Today's plan, and the proposed one if a change is being previewed.
+    Plan(Shared<Plan>, Option<Shared<Plan>>),
+    Fleet(Box<Clusters>),
+}
+
+impl Content {
+    /// Has a worker write the link.
+    fn write_link(&self, with_names: bool, then: impl FnOnce(Option<String>) + 'static) {
+        match self {
+            Content::Plan(plan, proposed) => {
+                let request = ToSharedLink {
+                    with_names,
+                    proposed: proposed.clone(),
+                };
+                worker::ask(request, Some(&plan.0), |text| {
+                    then(text.as_deref().map(address::link))
+                });
+            }
+            Content::Fleet(fleet) => {
+                let request = ToFleetLink {
+                    export: fleet.export(),
+                    with_names,
+                };
+                worker::ask(request, None, |text| {
+                    then(text.as_deref().map(address::link))
+                });
+            }
+        }
+    }
+}
+
+/// Saves a fleet as a file, with its edits and the inputs of its report.
+pub fn save_fleet(fleet: &Clusters, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
+    let (fleet, dispatch) = (fleet.clone(), dispatch.clone());
+    Callback::from(move |_| {
+        let (request, dispatch) = (
+            ToFleetFile(fleet.export(), fleet.what.to_string()),
+            dispatch.clone(),
+        );
+        worker::ask(request, None, move |text| {
+            let save =
+                |text: String| files::save("clusters.headroom.json", "application/json", &text);
+            if !text.is_some_and(save) {
+                let notice = Notice::failure("The browser could not save the file.");
+                dispatch.emit(Action::Notify(notice));
+            }
+        });
+    })
+}
+
+/// The context of the dialog.
 #[derive(Properties, PartialEq)]
 pub struct ShareProps {
-    /// Today's plan.
-    pub plan: Shared<Plan>,
-    /// The proposed plan, if a change is being previewed.
-    pub proposed: Option<Shared<Plan>>,
+    pub content: Content,
     pub dispatch: Callback<Action>,
     pub on_close: Callback<()>,
 }
@@ -45,24 +98,15 @@ pub fn Share(props: &ShareProps) -> Html {
     let with_names = use_state(|| false);
     let copied = use_state(|| Copied::NotYet);
     {
-        let (plan, links) = (props.plan.0.clone(), [short.setter(), whole.setter()]);
-        let proposed = props.proposed.clone();
+        let (content, links) = (props.content.clone(), [short.setter(), whole.setter()]);
         let has_failed = has_failed.setter();
         use_effect_with((), move |()| {
             for (with_names, link) in [false, true].into_iter().zip(links) {
                 let has_failed = has_failed.clone();
-                let proposed = proposed.clone();
-                worker::ask(
-                    ToSharedLink {
-                        with_names,
-                        proposed,
-                    },
-                    Some(&plan),
-                    move |text| match text {
-                        Some(text) => link.set(address::link(&text)),
-                        None => has_failed.set(true),
-                    },
-                );
+                content.write_link(with_names, move |text| match text {
+                    Some(text) => link.set(text),
+                    None => has_failed.set(true),
+                });
             }
         });
     }
@@ -100,18 +144,49 @@ pub fn Share(props: &ShareProps) -> Html {
             </label>
         }
     };
+    let (title, introduction, [hidden, named], save_file) = match &props.content {
+        Content::Plan(plan, _) => (
+            "Share this plan",
+            "Anyone who has the link can read the plan, starting in your current view. Both links \
+             give the same verdict, and nothing is uploaded.",
+            [
+                [
+                    "The whole plan, without names",
+                    "Hosts and VMs are numbered.",
+                ],
+                ["The whole plan, with names", "Includes contacts and notes."],
+            ],
+            save(&plan.0, "plan", &props.dispatch),
+        ),
+        Content::Fleet(fleet) => (
+            "Share all clusters",
+            "Anyone who has the link gets a copy of every cluster, with your edits. Nothing is \
+             uploaded.",
+            [
+                [
+                    "All clusters, without names",
+                    "Clusters, hosts and VMs are numbered.",
+                ],
+                [
+                    "All clusters, with names",
+                    "Includes the report's title, author and options.",
+                ],
+            ],
+            save_fleet(fleet, &props.dispatch),
+        ),
+    };
+    let is_too_long = matches!(props.content, Content::Fleet(_)) && link.len() > MAX_FLEET_LINK;
     html! {
-        <Dialog title="Share this plan" class="share" on_close={props.on_close.clone()}>
-            <p class="soft">
-                { "Anyone who has the link can read the plan, starting in your current view. Both \
-                   links give the same verdict, and nothing is uploaded." }
-            </p>
-            { choice(false, ["The whole plan, without names", "Hosts and VMs are numbered."], &short) }
-            { choice(true, ["The whole plan, with names", "Includes contacts and notes."], &whole) }
-            if props.proposed.is_some() {
+        <Dialog {title} class="share" on_close={props.on_close.clone()}>
+            <p class="soft">{ introduction }</p>
+            { choice(false, hidden, &short) }
+            { choice(true, named, &whole) }
+            if matches!(props.content, Content::Plan(_, Some(_))) {
                 { note(html! { "The link includes your preview, marked as proposed. The file contains only today's plan." }, Html::default()) }
             }
-            if link.len() > FITS_EVERYWHERE {
+            if is_too_long {
+                <p class="tight">{ "These clusters do not fit in a link. Send the file instead." }</p>
+            } else if link.len() > FITS_EVERYWHERE {
                 <p class="tight">{ advice(link.len()) }</p>
             }
             if *has_failed {
@@ -123,8 +198,8 @@ pub fn Share(props: &ShareProps) -> Html {
                 <Selected text={(**link).clone()} />
             }
             <form method="dialog" class="dialog-buttons">
-                <button type="button" class="primary" disabled={link.is_empty()} onclick={copy}>{ Icon::Link.html() }{ "Copy the link" }</button>
-                <button type="button" onclick={save(&props.plan.0, "plan", &props.dispatch)}>{ "Save as a file" }</button>
+                <button type="button" class="primary" disabled={link.is_empty() || is_too_long} onclick={copy}>{ Icon::Link.html() }{ "Copy the link" }</button>
+                <button type="button" onclick={save_file}>{ "Save as a file" }</button>
                 <output class="ok">{ if *copied == Copied::Yes { "Copied." } else { "" } }</output>
                 <button class="end">{ "Close" }</button>
             </form>

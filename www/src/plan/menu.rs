@@ -9,6 +9,7 @@ use web_sys::{FileList, HtmlDetailsElement, HtmlElement, HtmlInputElement, Node}
 use yew::prelude::*;
 
 use crate::browser::page::pick_files;
+use crate::browser::storage::unused_name;
 use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
 use crate::kit::{Icon, sends};
@@ -58,7 +59,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     let of_plan = |plan: &Rc<Plan>| {
         let (original, platform) = (plan.clone(), plan.platform);
         let copy = move || Plan {
-            name: format!("{} (copy)", original.name.trim()),
+            name: unused_name(&format!("{} (copy)", original.name.trim())),
             ..Plan::clone(&original)
         };
         html! {
@@ -67,7 +68,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
                 { item("Export…", sends(&props.open, Opened::Exports)) }
                 { item("Compare…", go("compare")) }
                 { item("Copy to a new plan", opens(Rc::new(copy), "a copy (the original stays in this browser)")) }
-                { item("New plan", opens(Rc::new(move || Plan::empty("", platform)), "a new plan")) }
+                { item("New plan", opens(Rc::new(move || Plan::empty(&unused_name("My cluster"), platform)), "a new plan")) }
             </ul>
         }
     };

@@ -5,9 +5,10 @@ use std::rc::Rc;
 use headroom::model::Plan;
 use js_sys::Array;
 
-use super::open::{Arrived, Read};
+use super::open::{Arrived, Read, Refusal};
+use super::place::Id;
 use super::remarks::Remarks;
-use super::{Edit, Field, FleetAction, Look, Notice, Offer, ProposalAction};
+use super::{Edit, Field, FleetAction, Look, Notice, Offer, ProposalAction, Visit};
 use crate::kit::table::Applied;
 use crate::report::{Report, Simulated};
 
@@ -26,7 +27,7 @@ pub enum Action {
     Undo,
     /// One step forward again.
     Redo,
-    /// Another plan takes the place of the present one: one step of undo.
+    /// Opens a new plan with its own ID. Undo returns to the previous plan.
     Open(Rc<Plan>, Notice),
     /// Files or texts from outside are to be opened, called so in messages. What changes the plan is
     /// the action that comes of it.
@@ -37,6 +38,18 @@ pub enum Action {
     Fleet(FleetAction),
     /// A link was opened: its plan is shown, the user's own is set aside.
     OpenLink(Read),
+    /// A worker has written the link of the shared plan with this ID.
+    Linked(Id, Rc<str>),
+    /// Opens what an address names.
+    Visit(Box<Visit>),
+    /// Hides the warning about the address.
+    DismissWarning,
+    /// A saved plan or fleet could not be read.
+    Unreadable(Refusal),
+    /// Browser storage has accepted everything that it refused earlier.
+    Saved,
+    /// The user has deleted the plan or the fleet with this ID.
+    Deleted(Id),
     /// The shared plan becomes the user's own.
     KeepCopy,
     /// The shared plan is closed.
@@ -67,12 +80,12 @@ pub enum Action {
     ShowPlanned(bool),
     /// A worker says what becomes of the VMs of hosts that fail.
     Simulated(Option<Rc<Simulated>>),
-    /// What another tab has changed is taken over.
-    Merge(Rc<Plan>),
+    /// Another tab has edited the plan with this ID.
+    Merge(Id, Rc<Plan>),
 }
 
 impl Action {
-    /// A plan takes the place of the one that is shown, which is one step back.
+    /// Opens a new plan, and confirms it.
     pub fn open(plan: Plan, what: &str) -> Action {
         let notice = Notice::note(format!("Opened {what}."));
         Action::Open(Rc::new(plan), notice.offering(Offer::Undo))

@@ -12,6 +12,7 @@ use js_sys::Array;
 
 use super::Look;
 use super::open::Refusal;
+use super::place::{Id, split_cluster_id};
 use crate::ask::fleet::{Export, Member, NextStep, Rating};
 use crate::kit::Shared;
 use table::TableState;
@@ -19,16 +20,14 @@ use table::TableState;
 /// A change to the fleet.
 #[derive(Debug, Clone, PartialEq)]
 pub enum FleetAction {
-    /// Replaces the fleet and shows it.
+    /// Shows a new fleet. The previous one stays saved.
     Import(Clusters),
-    /// This tab's stored fleet, with this source name, is being read.
-    Resuming(String),
-    /// The stored fleet was read. It has no clusters if it is unreadable.
-    Resumed(Clusters),
+    /// Adds clusters to the open fleet.
+    Add(Clusters),
+    /// Another tab has added clusters to this fleet.
+    Reloaded(Clusters),
     /// Opens the cluster with this index, in this view.
     Open(usize, Look),
-    /// Another tab has opened a different plan, so the user's own plan belongs to no cluster.
-    Detach,
     /// A worker has assessed a plan. `None` means that it failed.
     Rated(Rc<Plan>, Option<Shared<Rating>>),
     /// A worker has looked for the next step of a plan.
@@ -44,18 +43,20 @@ pub enum FleetAction {
 /// Clusters that were imported together.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Clusters {
+    /// Empty until the fleet is opened for the first time.
+    pub id: Id,
+    /// The number of clusters that were read from storage.
+    pub loaded: usize,
     /// The name of the source, for messages.
     pub what: Rc<str>,
-    /// Empty while the stored fleet is being read.
+    /// Clusters are only appended, because their indices identify them.
     pub entries: Vec<Rc<Entry>>,
     /// What the import assumed or skipped in all clusters.
     pub remarks: Shared<Vec<String>>,
     /// The imported files and the form with the import options. A reload loses them.
     pub source: Option<(Array, Rc<str>)>,
-    /// The cluster that the user's own plan belongs to.
+    /// The cluster that is the open plan.
     pub open: Option<usize>,
-    /// The undo steps at which another plan was opened, each with its cluster.
-    switches: Vec<(usize, Option<usize>)>,
     /// The earlier export, while one is compared.
     pub baseline: Option<Shared<Baseline>>,
     /// The filter, the search and the order of the table.
@@ -71,7 +72,7 @@ pub struct Entry {
     pub name: String,
     /// The plan with the user's edits. `None` if the cluster could not be imported.
     pub plan: Option<Rc<Plan>>,
-    /// The plan without edits. `None` if it was edited before a reload.
+    /// The plan without edits. `None` if only the edited plan was saved.
     pub imported: Option<Rc<Plan>>,
     /// What the import assumed or skipped in this cluster.
     pub remarks: Vec<String>,
@@ -122,7 +123,7 @@ impl Entry {
         let plan = member.plan.ok().map(|plan| plan.0);
         Entry {
             name: member.name,
-            imported: plan.clone(),
+            imported: plan.clone().filter(|_| !member.is_edited),
             plan,
             remarks: member.remarks,
             rating,
@@ -178,10 +179,11 @@ impl Clusters {
             remarks: Shared::new(export.remarks),
             source,
             open: None,
-            switches: Vec::new(),
+            id: Id::default(),
+            loaded: 0,
             baseline: None,
             table: TableState::default(),
-            report: Vec::new(),
+            report: export.report,
         }
     }
 
@@ -227,25 +229,65 @@ impl Clusters {
         entry.map(Rc::make_mut)
     }
 
-    /// Records that the plan of this undo step was opened, and is this cluster or none.
-    pub(super) fn switch(&mut self, step: usize, cluster: Option<usize>) {
-        self.discard_from(step);
-        self.switches.push((step, cluster));
+    /// The clusters with their current plans.
+    pub fn export(&self) -> Export {
+        let member = |entry: &Rc<Entry>| {
+            let cause = || {
+                entry
+                    .row()
+                    .map(|row| row.verdict.clone())
+                    .unwrap_or_default()
+            };
+            Member {
+                name: entry.name.clone(),
+                plan: entry.plan.clone().map(Shared).ok_or_else(cause),
+                remarks: entry.remarks.clone(),
+                is_edited: entry.is_edited(),
+            }
+        };
+        Export {
+            members: self.entries.iter().map(member).collect(),
+            remarks: self.remarks.to_vec(),
+            report: self.report.clone(),
+        }
     }
 
-    /// Forgets the switches that can no longer be redone.
-    pub(super) fn discard_from(&mut self, step: usize) {
-        self.switches.retain(|(start, _)| *start < step);
+    /// Appends the clusters of another export, and numbers those whose name is taken.
+    pub(super) fn append(&mut self, other: Clusters) {
+        self.what = format!("{}, {}", self.what, other.what).into();
+        // Importing either export again would drop the clusters of the other.
+        self.source = None;
+        for mut member in other.export().members {
+            let names = Vec::from_iter(self.entries.iter().map(|entry| entry.name.clone()));
+            member.name = super::place::unused_name(&member.name, &names);
+            if let Ok(Shared(plan)) = &mut member.plan {
+                Rc::make_mut(plan).name.clone_from(&member.name);
+            }
+            member.remarks.extend_from_slice(&other.remarks);
+            self.entries.push(Rc::new(Entry::new(member)));
+        }
     }
 
-    /// Stores the plan of an undo step in the cluster that it belongs to.
-    pub(super) fn follow(&mut self, step: usize, plan: &Rc<Plan>) {
-        let switch = self.switches.iter().rfind(|(start, _)| *start <= step);
-        self.open = switch.and_then(|(_, cluster)| *cluster);
-        let entry = self.open.and_then(|at| self.entries.get_mut(at));
+    /// The index of the cluster with this ID.
+    pub(super) fn index_of(&self, id: &str) -> Option<usize> {
+        let (fleet, index) = split_cluster_id(id)?;
+        (fleet == &*self.id && index < self.entries.len()).then_some(index)
+    }
+
+    /// The cluster with this ID.
+    pub(super) fn entry(&self, id: &str) -> Option<&Entry> {
+        self.entries.get(self.index_of(id)?).map(|entry| &**entry)
+    }
+
+    /// Sets the current plan of the cluster with this ID.
+    pub fn update(&mut self, id: &str, plan: &Rc<Plan>) {
+        let entry = self.index_of(id).and_then(|at| self.entries.get_mut(at));
         if let Some(entry) = entry.filter(|entry| !entry.has(plan)).map(Rc::make_mut) {
             if !plan.name.trim().is_empty() {
                 entry.name.clone_from(&plan.name);
+            }
+            if entry.imported.as_ref() == Some(plan) {
+                entry.imported = Some(plan.clone());
             }
             entry.plan = Some(plan.clone());
             (entry.rating, entry.advice) = (None, Advice::Pending);

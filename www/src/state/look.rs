@@ -11,6 +11,20 @@ pub struct Look {
     pub params: Vec<(String, String)>,
 }
 
+/// The last [`Look::params`] of each view, by a key for the view and its plan.
+pub type LastInputs = Vec<(String, Vec<(String, String)>)>;
+
+/// What the results of a view describe.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Subject {
+    /// The open plan.
+    Plan,
+    /// The open fleet.
+    Fleet,
+    /// Only what the address contains.
+    Inputs,
+}
+
 impl Look {
     /// Another view with the same simulated failures.
     pub fn with_view(&self, view: &str) -> Look {
@@ -23,4 +37,31 @@ impl Look {
             params: Vec::new(),
         }
     }
+}
+
+/// Percent-encodes everything that could be a separator in the address.
+pub fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for byte in text.bytes() {
+        if byte.is_ascii_alphanumeric() || b".-".contains(&byte) {
+            escaped.push(byte.into());
+        } else {
+            escaped += &format!("%{byte:02X}");
+        }
+    }
+    escaped
+}
+
+/// Decodes percent-encoding. A `%` without two hexadecimal digits stays as it is.
+pub fn unescape(text: &str) -> String {
+    let mut parts = text.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        let split = part.split_at_checked(2);
+        let decoded = split.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
+        let (byte, rest) = decoded.unwrap_or((b'%', part));
+        bytes.push(byte);
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
 }

@@ -1,6 +1,8 @@
 //! The model from which all views render.
 
+mod documents;
 mod fleet;
+mod navigation;
 mod proposing;
 mod reduce;
 
@@ -12,18 +14,27 @@ use js_sys::Array;
 
 use super::history::History;
 use super::messages::{Doubt, Messages, Typed};
+use super::place::id_from;
 use super::remarks::Remarks;
 use super::rows::follow_row;
-use super::{Clusters, Edit, Field, Look, Notice, Offer, Proposal, Tone, example};
+use super::{
+    AddressWarning, Clusters, Document, Edit, Field, LastInputs, Look, Notice, Offer, Origin,
+    Proposal, Subject, Tone,
+};
 use crate::report::{Answered, Report, Simulated};
 use crate::views::routes;
 
 /// The whole state.
 #[derive(Debug, Clone)]
 pub struct Model {
-    history: History,
-    /// The user's own plan, while a shared one is shown, and whether it was changed.
-    aside: Option<(History, bool)>,
+    /// The open plan.
+    document: Document,
+    /// The other plans that were opened in this tab, the most recent last.
+    others: Vec<Rc<Document>>,
+    /// The plan of a first visit.
+    example: Rc<Plan>,
+    /// The number of the last ID. Each tab counts from a random number.
+    last_id: u64,
     /// Texts that are no values, one at most for each input.
     typed: Vec<Typed>,
     /// Values that are questioned, one at most for each input.
@@ -60,16 +71,16 @@ pub struct Model {
     pub unread_proposal: Option<String>,
     /// Messages, newest last.
     pub notices: Rc<Vec<Notice>>,
-    /// Whether the user has changed the plan since it was opened.
-    pub touched: bool,
-    /// Whether the user's own plan could not be read: the example stands in for it.
-    stands_in: bool,
-    /// Whether the user has neither a plan nor has asked for the example.
-    pub(super) is_first_visit: bool,
+    /// Whether a saved plan could not be read.
+    has_unreadable: bool,
+    /// Why the view may not be what the sender of the address saw.
+    pub warning: Option<AddressWarning>,
+    /// The last inputs of each view.
+    pub inputs: Rc<LastInputs>,
     /// Counts changes of the plan that are not typed: a text that is being typed gives way.
     pub epoch: u32,
-    /// How often another plan has taken the place of the user's own.
-    pub opened: u32,
+    /// The number of addresses that were followed.
+    pub visits: u32,
 }
 
 /// How the shown answers stand to the plan.
@@ -86,11 +97,13 @@ pub enum Age {
 }
 
 impl Model {
-    /// Begins with a plan.
-    pub fn of(plan: Rc<Plan>, report: Rc<Report>) -> Model {
+    /// The state of a first visit with this example. `seed` makes the IDs of the tab unique.
+    pub fn new(plan: Rc<Plan>, report: Rc<Report>, seed: u64) -> Model {
         let mut model = Model {
-            history: History::of(plan.clone()),
-            aside: None,
+            document: Document::new(id_from(seed), Origin::Blank, plan.clone()),
+            others: Vec::new(),
+            example: plan.clone(),
+            last_id: seed,
             typed: Vec::new(),
             doubts: Vec::new(),
             answered: (plan.clone(), report.clone()),
@@ -109,50 +122,58 @@ impl Model {
             proposal: None,
             unread_proposal: None,
             notices: Rc::default(),
-            touched: false,
-            stands_in: false,
-            is_first_visit: false,
-            opened: 0,
+            has_unreadable: false,
+            warning: None,
+            inputs: Rc::default(),
+            visits: 0,
             epoch: 0,
         };
         model.refresh_messages();
         model
     }
 
-    /// Begins with the example, because the user's own plan could not be read.
-    pub fn standing_in(self) -> Model {
-        Model {
-            stands_in: true,
-            ..self
-        }
-    }
-
-    /// Whether a cluster is open. On a first visit the plan is the example, which is not shown yet.
-    pub fn has_cluster(&self) -> bool {
-        !self.is_first_visit || self.is_shared()
-    }
-
-    /// The open view. Without a known key it is the overview, or the start page on a first visit.
+    /// The open view. Without a known key it is the overview, the fleet or the start page.
     pub(crate) fn route(&self) -> &'static routes::Route {
+        let is_known = !self.is_unknown_address();
         let home = if self.has_cluster() {
             "overview"
+        } else if is_known && self.clusters.is_some() {
+            "clusters"
         } else {
             "start"
         };
-        let found = routes::find(&self.look.view).or_else(|| routes::find(home));
+        let found = routes::find(&self.look.view).filter(|_| is_known);
+        let found = found.or_else(|| routes::find(home));
         found.unwrap_or(&routes::ROUTES[0])
     }
 
-    /// Ends the first visit once a plan is opened, or a view of the example is.
-    pub(super) fn end_first_visit(&mut self) {
-        let route = routes::find(&self.look.view);
-        let is_chosen = self.touched || route.is_some_and(|route| route.needs_cluster);
-        self.is_first_visit &= self.is_shared() || !is_chosen;
+    /// What the view in the address describes.
+    pub fn subject(&self) -> Subject {
+        let Some(route) = routes::find(&self.look.view).filter(|one| !one.needs_cluster) else {
+            return Subject::Plan;
+        };
+        let param = |name| self.look.params.iter().find(|(known, _)| known == name);
+        match (route.key, param("vms").map(|(_, value)| value.as_str())) {
+            ("clusters", _) | ("size", Some("fleet")) => Subject::Fleet,
+            ("size", Some("cluster")) => Subject::Plan,
+            ("size", None) if param("rows").is_none() => Subject::Plan,
+            _ => Subject::Inputs,
+        }
+    }
+
+    /// Shows the example if the view needs a cluster and none is open.
+    pub(super) fn reveal_example(&mut self) {
+        let has_failures = !self.look.failed.is_empty();
+        if !self.has_cluster()
+            && (self.route().needs_cluster || has_failures && !self.is_unknown_address())
+        {
+            self.document.origin = Origin::Example;
+        }
     }
 
     /// The plan as the form shows it.
     pub fn plan(&self) -> &Rc<Plan> {
-        self.history.plan()
+        self.document.history.plan()
     }
 
     /// The plan that the shown answers are about.
@@ -201,7 +222,7 @@ impl Model {
 
     /// The warnings and assumptions of the import that the plan came from.
     pub fn remarks(&self) -> Option<&Remarks> {
-        self.history.remarks()
+        self.document.history.remarks()
     }
 
     /// Texts that were typed and are no values, in the order in which they were.
@@ -209,37 +230,16 @@ impl Model {
         &self.typed
     }
 
-    /// Whether a plan from a link is shown, not the user's own.
-    pub fn is_shared(&self) -> bool {
-        self.aside.is_some()
-    }
-
-    /// The shared plan, while it is shown.
-    pub fn shared(&self) -> Option<&Rc<Plan>> {
-        self.is_shared().then(|| self.plan())
-    }
-
-    /// What is kept as the user's own plan, and whether it was changed since it was opened.
-    pub fn own(&self) -> (&Rc<Plan>, bool) {
-        match &self.aside {
-            Some((own, touched)) => (own.plan(), *touched),
-            None => (self.plan(), self.touched),
-        }
-    }
-
-    /// The user's own plan; `None`: it could not be read.
-    pub fn own_plan(&self) -> Option<&Rc<Plan>> {
-        (!self.stands_in).then(|| self.own().0)
-    }
-
     /// Whether there is a step to undo.
     pub fn can_undo(&self) -> bool {
-        self.history.can_undo() || !self.typed.is_empty()
+        self.document.history.can_undo()
+            || !self.typed.is_empty()
+            || self.document.previous.is_some()
     }
 
     /// Whether there is a step to redo.
     pub fn can_redo(&self) -> bool {
-        self.history.can_redo()
+        self.document.history.can_redo() || self.document.next.is_some()
     }
 
     fn edit(&mut self, edit: &Edit) {
@@ -256,13 +256,13 @@ impl Model {
                 self.follow(edit, &plan);
                 if plan != **self.plan() {
                     let before = self.plan().clone();
-                    self.history.push(Rc::new(plan), edit.typing());
+                    self.document.history.push(Rc::new(plan), edit.typing());
                     if edit.rows().is_none() && !matches!(edit, Edit::Text(..)) {
                         self.follow_rows(&before);
                     }
                     self.is_typing = edit.typing().is_some();
                     self.has_changed();
-                    self.stands_in &= self.is_shared();
+                    self.document.next = None;
                 }
                 self.refresh_messages();
             }
@@ -271,12 +271,12 @@ impl Model {
 
     /// A text that is no value stands in its input, beside the plan.
     fn keep_typed(&mut self, field: Field, text: &str, cause: String) {
-        let steps = self.history.steps();
+        let steps = self.document.history.steps();
         let known = self.typed.iter().find(|typed| typed.field == field);
         // A text that was a value after some keystrokes has made a step then.
         let before = match known.filter(|known| known.steps.1 == steps) {
             Some(known) => known.steps.0,
-            None => steps - usize::from(self.history.is_typing(field)),
+            None => steps - usize::from(self.document.history.is_typing(field)),
         };
         self.typed.retain(|typed| typed.field != field);
         self.typed.push(Typed {
@@ -314,7 +314,9 @@ impl Model {
 
     /// The user has changed the plan.
     fn has_changed(&mut self) {
-        self.touched = true;
+        if !self.is_shared() {
+            self.document.origin = Origin::Own;
+        }
         self.withdraw_undo();
     }
 
@@ -326,7 +328,9 @@ impl Model {
         self.look.failed.clear();
         self.simulated = None;
         self.is_typing = false;
-        self.is_new = true;
+        self.is_new = self.is_unanswered();
+        self.epoch += 1;
+        self.aim = None;
         self.refresh_messages();
     }
 
@@ -357,30 +361,34 @@ impl Model {
 
     /// Takes back the last thing that was done. A text that is no value is one, with all its keystrokes.
     fn undo(&mut self) {
-        let steps = self.history.steps();
+        let steps = self.document.history.steps();
         let is_last = |typed: &mut Typed| typed.steps.1 >= steps;
         if let Some(typed) = self.typed.pop_if(is_last) {
             if typed.steps.0 < steps {
-                self.history.forget();
+                self.document.history.forget();
                 self.has_changed();
             }
-        } else {
+        } else if self.document.history.can_undo() {
             self.step(History::undo);
+        } else {
+            self.return_to_previous();
         }
         self.refresh_messages();
     }
 
     fn redo(&mut self) {
-        self.step(History::redo);
+        if self.document.history.can_redo() {
+            self.step(History::redo);
+        } else if let Some(next) = self.document.next.take() {
+            self.switch_to(&next);
+        }
         self.refresh_messages();
     }
 
     /// Goes a step back or forward, if there is one.
     fn step(&mut self, go: fn(&mut History) -> bool) {
         let before = self.plan().clone();
-        if go(&mut self.history) {
-            // The last valid results of another plan must not stand in for this one's.
-            self.is_new |= before.name != self.plan().name;
+        if go(&mut self.document.history) {
             self.follow_rows(&before);
             self.has_changed();
         }
@@ -397,64 +405,6 @@ impl Model {
             None => false,
         };
         self.typed.retain_mut(follow);
-    }
-
-    fn open(&mut self, plan: Rc<Plan>) {
-        self.history.push(plan, None);
-        self.history.set_remarks(None);
-        self.touched = true;
-        self.opened += u32::from(!self.is_shared());
-        if routes::find(&self.look.view).is_some_and(|route| !route.needs_cluster) {
-            self.look = self.look.with_view("overview");
-        }
-        self.stands_in &= self.is_shared();
-        self.begin_afresh();
-    }
-
-    /// Shows a link's plan, and sets the user's own aside.
-    fn open_link(&mut self, plan: Rc<Plan>) {
-        let own = std::mem::replace(&mut self.history, History::of(plan));
-        self.aside.get_or_insert((own, self.touched));
-        self.touched = false;
-        self.begin_afresh();
-    }
-
-    /// Begins with a link's plan, which is answered, beside the user's own.
-    pub(super) fn begin_shared(&mut self, plan: Rc<Plan>, report: Rc<Report>) {
-        self.open_link(plan.clone());
-        self.answer(plan, report);
-    }
-
-    fn keep_copy(&mut self) {
-        if let Some((mut own, _)) = self.aside.take() {
-            own.push(self.plan().clone(), None);
-            own.set_remarks(self.remarks().cloned());
-            self.history = own;
-            self.touched = true;
-            self.stands_in = false;
-            self.opened += 1;
-        }
-    }
-
-    fn back_to_mine(&mut self) {
-        if let Some((own, touched)) = self.aside.take() {
-            self.history = own;
-            self.touched = touched;
-            self.begin_afresh();
-        }
-    }
-
-    /// Goes on with the example, as if nothing had ever been stored.
-    fn forget(&mut self) {
-        self.history = History::of(Rc::new(example::plan()));
-        self.aside = None;
-        self.clusters = None;
-        (self.touched, self.stands_in) = (false, false);
-        self.is_first_visit = true;
-        self.look = Look::default();
-        self.notices = Rc::default();
-        self.begin_afresh();
-        self.notify(Notice::note("Deleted all plans from this browser."));
     }
 
     /// “Undo” in a message means what the message tells of, not what came after it.
@@ -480,7 +430,7 @@ impl Model {
             let mut all = self.remarks().map_or_else(Vec::new, |all| all.to_vec());
             all.retain(|remark| !new.contains(remark));
             all.extend(new);
-            self.history.set_remarks(Some(Rc::new(all)));
+            self.document.history.set_remarks(Some(Rc::new(all)));
         }
         let notices = Rc::make_mut(&mut self.notices);
         notices.retain(|known| !known.is_passing() && *known != notice);

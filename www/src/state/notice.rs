@@ -29,12 +29,14 @@ pub enum Tone {
 /// A button in a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Offer {
-    /// Forget the resumed plan and open the example.
+    /// Open the example.
     StartAfresh,
     /// Undo the confirmed action.
     Undo,
     /// Open the saved versions.
     Versions,
+    /// Download what browser storage has refused.
+    Download,
     /// Reload into the new version of the app.
     NewVersion,
 }
@@ -68,6 +70,20 @@ impl Notice {
         }
     }
 
+    /// Reports saved data that could not be read. It is never overwritten.
+    pub fn unreadable(refusal: &Refusal) -> Notice {
+        Notice {
+            details: vec![
+                format!("{} {}", refusal.cause, refusal.action),
+                "Your data is kept under Saved plans, where you can save it as a file or try to \
+                 open it again."
+                    .to_owned(),
+            ],
+            offer: Some(Offer::Versions),
+            ..Notice::failure("The plan saved in this browser cannot be read.")
+        }
+    }
+
     /// Another tab has stored a plan, which this one will not lose.
     pub fn foreign() -> Notice {
         Notice {
@@ -77,7 +93,7 @@ impl Notice {
                     .to_owned(),
             ],
             offer: Some(Offer::Versions),
-            ..Notice::note("Another tab has saved its plan in this browser.")
+            ..Notice::note("Another tab has saved changes that could not be merged.")
         }
     }
 

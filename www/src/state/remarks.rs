@@ -91,7 +91,7 @@ mod tests {
     #[test]
     fn remarks_follow_their_plan_through_undo_and_links() {
         let plan = Rc::new(example::plan());
-        let mut model = Rc::new(Model::of(plan.clone(), Rc::new(at_once(Assess, &plan))));
+        let mut model = Rc::new(Model::new(plan.clone(), Rc::new(at_once(Assess, &plan)), 0));
         let import = || {
             Action::Open(
                 plan.clone(),

@@ -1,101 +1,52 @@
-//! Chooses the initial plan from inputs that are already parsed: the saved plan, or else the
-//! example. A link opens on top of either.
+//! Builds the first state from inputs that are already parsed.
 
 use std::rc::Rc;
 
-use super::open::Read;
-use super::open::Refusal;
-use super::{Action, Look, Model, Notice, Offer, example};
-use crate::report::Report;
 use headroom::model::Plan;
 use yew::Reducible;
 
-/// What the page begins with.
+use super::{Action, LastInputs, Look, Model, example};
+use crate::report::Report;
+
+/// The inputs of the first state.
 #[derive(Debug, Clone)]
 pub struct Start {
-    /// What was saved in this browser; `None`: nothing.
-    pub saved: Option<Read>,
-    /// What the address holds; `None`: no link.
-    pub link: Option<Read>,
-    /// The plan that is shown first.
+    /// The example.
     pub plan: Rc<Plan>,
-    /// The answers about it.
+    /// Its results, if they are known.
     pub report: Rc<Report>,
-    /// The view that is opened, and hosts that fail.
+    /// The view before any address is followed.
     pub look: Look,
-    /// What happens next, such as an inventory that is looked at.
-    pub then: Option<Action>,
+    /// A random number for the IDs of new plans.
+    pub seed: u64,
+    /// The inputs of each view before a reload.
+    pub inputs: Rc<LastInputs>,
+    /// The actions that open the address.
+    pub actions: Vec<Action>,
 }
 
 impl Start {
-    /// For somebody who has no plan.
+    /// A first visit.
     pub fn of_example(report: Rc<Report>) -> Start {
         Start {
-            saved: None,
-            link: None,
             plan: Rc::new(example::plan()),
             report,
             look: Look::default(),
-            then: None,
+            seed: 0,
+            inputs: Rc::default(),
+            actions: Vec::new(),
         }
     }
 }
 
 /// The first state.
 pub fn start(start: &Start) -> Model {
-    let example = || Rc::new(example::plan());
-    let is_own = !matches!(start.link, Some(Ok(_)));
-    let (own, notice) = match &start.saved {
-        None => (None, None),
-        Some(Ok(plan)) => (Some(plan.clone()), Some(resumed())),
-        Some(Err(refusal)) => (None, Some(unreadable(refusal))),
-    };
-    let mut model = if is_own {
-        Model::of(start.plan.clone(), start.report.clone())
-    } else {
-        // The user's own plan is answered when it is shown.
-        Model::of(own.unwrap_or_else(example), Rc::default())
-    };
-    if matches!(start.saved, Some(Err(_))) {
-        model = model.standing_in();
-    }
-    // That a plan is resumed need not be said while another one is shown.
-    let is_told = start.link.is_none() || model.own_plan().is_none();
-    if let Some(notice) = notice.filter(|_| is_told) {
-        model.notify(notice);
-    }
-    match &start.link {
-        Some(Ok(_)) => model.begin_shared(start.plan.clone(), start.report.clone()),
-        Some(Err(refusal)) => model.notify(Notice::refused(refusal)),
-        None => {}
-    }
+    let mut model = Model::new(start.plan.clone(), start.report.clone(), start.seed);
     model.look = start.look.clone();
-    model.is_first_visit = start.saved.is_none();
-    // A released address with simulated failures opens the example's overview.
-    model.is_first_visit &= model.is_shared() || start.look.failed.is_empty();
-    model.end_first_visit();
-    match &start.then {
-        Some(action) => Model::clone(&Rc::new(model).reduce(action.clone())),
-        None => model,
-    }
-}
-
-fn resumed() -> Notice {
-    Notice::note("Restored your plan from this browser.").offering(Offer::StartAfresh)
-}
-
-/// The saved text stays where it is, or becomes a version when something else is saved.
-fn unreadable(refusal: &Refusal) -> Notice {
-    Notice {
-        details: vec![
-            format!("{} {}", refusal.cause, refusal.action),
-            "The example is shown instead. Your data is kept under Versions, where you can save \
-             it as a file or try to open it again."
-                .to_owned(),
-        ],
-        offer: Some(Offer::Versions),
-        ..Notice::failure("The plan saved in this browser cannot be read.")
-    }
+    model.inputs = start.inputs.clone();
+    model.reveal_example();
+    let actions = start.actions.iter().cloned();
+    Rc::unwrap_or_clone(actions.fold(Rc::new(model), Model::reduce))
 }
 
 #[cfg(test)]
@@ -105,21 +56,24 @@ mod tests {
     use super::*;
     use crate::ask::assess::{Adopt, Assess};
     use crate::ask::at_once;
-    use crate::state::{Age, Edit, Field, Groups};
+    use crate::state::open::{Read, Refusal};
+    use crate::state::{Age, Edit, Field, Groups, Offer, Origin};
     use headroom::model::PlatformId;
 
     /// What the page begins with, answered.
     fn begin(saved: Option<Read>, link: Option<Read>) -> Model {
-        let shown = |read: &Option<Read>| read.as_ref()?.as_ref().ok().cloned();
-        let plan = shown(&link).or_else(|| shown(&saved));
-        let plan = plan.unwrap_or_else(|| Rc::new(example::plan()));
-        let report = Rc::new(at_once(Assess, &plan));
-        start(&Start {
-            saved,
-            link,
-            plan,
-            ..Start::of_example(report)
-        })
+        let saved = saved.map(|saved| match saved {
+            Ok(plan) => Action::open(Plan::clone(&plan), "a plan"),
+            Err(refusal) => Action::Unreadable(refusal),
+        });
+        let model = start(&Start {
+            actions: saved
+                .into_iter()
+                .chain(link.map(Action::OpenLink))
+                .collect(),
+            ..Start::of_example(Rc::default())
+        });
+        Rc::unwrap_or_clone(answered(Rc::new(model)))
     }
 
     /// The state after a worker has answered the plan.
@@ -143,11 +97,11 @@ mod tests {
     #[test]
     fn a_shared_plan_never_touches_the_users_own() {
         let model = begin(Some(Ok(mine())), Some(Ok(Rc::new(example::plan()))));
-        assert!(model.is_shared() && !model.touched);
+        assert!(model.is_shared() && !model.can_undo());
         assert_eq!(model.plan().vm_count(), 120);
         let back = after(model.clone(), [Action::BackToMine]);
         assert_eq!(**back.plan(), *mine());
-        assert!(!back.touched);
+        assert!(!back.document().history.can_undo());
         let kept = after(model, [Action::KeepCopy, Action::Undo]);
         assert_eq!(**kept.plan(), *mine());
     }
@@ -192,10 +146,15 @@ mod tests {
         let edit = Action::Edit(Edit::Text(Field::Name, "changed".to_owned()));
         let link = Action::OpenLink(Ok(mine()));
         let model = after(begin(None, None), [edit, link]);
-        assert!(!model.touched);
-        let (own, touched) = model.own();
-        assert_eq!((own.name.as_str(), touched), ("changed", true));
-        assert!(after((*model).clone(), [Action::BackToMine]).touched);
+        let own = model
+            .documents()
+            .find(|one| one.origin == Origin::Own)
+            .unwrap();
+        assert_eq!((own.plan().name.as_str(), &own.loaded), ("changed", &None));
+        assert_eq!(
+            after((*model).clone(), [Action::BackToMine]).document().id,
+            own.id
+        );
     }
 
     #[test]

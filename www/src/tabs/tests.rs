@@ -8,7 +8,9 @@ use headroom::model::{ImportNote, PlacementRule, PlatformId, VmGroup};
 use headroom::units::Memory;
 
 use super::*;
-use crate::versions::{PLAN, WRITER};
+
+const PLAN: &str = "headroom.plan.v2.1";
+const WRITER: &str = "headroom.writer.v2.1";
 
 /// What one tab sees of the storage. As in browsers, its own writing is there at once, that of others when
 /// it hears of it, and never over what it has written since.
@@ -87,8 +89,8 @@ impl Browser {
         let tab = |name: usize| {
             let view = View::default();
             view.0.borrow_mut().put(PLAN, Some(&text));
-            let mut keep = Keep::new(view.clone(), name.to_string());
-            keep.has_read(text.clone(), true);
+            let mut keep = Keep::new(view.clone(), name.to_string(), "1");
+            keep.has_read(text.clone());
             Tab {
                 view,
                 keep,
@@ -117,7 +119,7 @@ impl Browser {
         };
         let text = document::encode(&plan);
         let changes = tab.shared.note(&plan, self.time);
-        assert_eq!(tab.keep.replace(&text, &changes, false, self.time), Ok(()));
+        assert_eq!(tab.keep.replace(&text, &changes, self.time), Ok(()));
         tab.stored = plan;
         let written = std::mem::take(&mut tab.view.0.borrow_mut().written);
         for (key, text) in written {

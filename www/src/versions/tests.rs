@@ -6,6 +6,8 @@ use std::rc::Rc;
 
 use super::*;
 
+const PLAN: &str = "headroom.plan.v2.1";
+
 /// A storage with room for a number of characters, which several tabs share.
 #[derive(Clone)]
 struct Fake {
@@ -50,14 +52,14 @@ fn shelf(stored: Option<&str>) -> Fake {
 }
 
 fn tab(shelf: &Fake, name: &str) -> Keep<Fake> {
-    Keep::new(shelf.clone(), name.to_owned())
+    Keep::new(shelf.clone(), name.to_owned(), "1")
 }
 
 /// A tab that has opened what is stored.
 fn reader(shelf: &Fake, name: &str) -> Keep<Fake> {
     let mut tab = tab(shelf, name);
     if let Some(text) = tab.stored() {
-        tab.has_read(text, true);
+        tab.has_read(text);
     }
     tab
 }
@@ -78,29 +80,20 @@ fn one(reason: Reason, text: &str) -> Vec<(Reason, String)> {
 fn a_text_that_was_not_read_becomes_a_version_first() {
     let shelf = shelf(Some("{damaged"));
     let mut tab = tab(&shelf, "a");
-    tab.has_read("{damaged".to_owned(), false);
-    assert_eq!(tab.replace("mine", "", false, 1), Ok(()));
+    assert_eq!(tab.replace("mine", "", 1), Ok(()));
     assert_eq!(tab.stored().as_deref(), Some("mine"));
-    assert_eq!(kept(&tab), one(Reason::Unread, "{damaged"));
-    assert_eq!(tab.replace("mine, changed", "", false, 2), Ok(()));
+    assert_eq!(kept(&tab), one(Reason::Foreign, "{damaged"));
+    assert_eq!(tab.replace("mine, changed", "", 2), Ok(()));
     assert_eq!(kept(&tab).len(), 1);
 }
 
 #[test]
-fn a_plan_that_was_opened_is_a_version_once_and_again_when_another_one_is_opened() {
+fn a_plan_that_was_opened_is_a_version_once() {
     let shelf = shelf(Some("one"));
     let mut tab = reader(&shelf, "a");
-    assert_eq!(tab.replace("one, changed", "", false, 1), Ok(()));
-    assert_eq!(tab.replace("one, changed again", "", false, 2), Ok(()));
+    assert_eq!(tab.replace("one, changed", "", 1), Ok(()));
+    assert_eq!(tab.replace("one, changed again", "", 2), Ok(()));
     assert_eq!(kept(&tab), one(Reason::Changed, "one"));
-    assert_eq!(tab.replace("two", "", true, 3), Ok(()));
-    assert_eq!(
-        kept(&tab),
-        [
-            (Reason::Replaced, "one, changed again".to_owned()),
-            (Reason::Changed, "one".to_owned())
-        ]
-    );
 }
 
 #[test]
@@ -108,11 +101,8 @@ fn two_tabs_never_lose_the_text_of_the_other_and_fill_no_list() {
     let shelf = shelf(Some("begin"));
     let (mut a, mut b) = (reader(&shelf, "a"), reader(&shelf, "b"));
     for turn in 0..100 {
-        assert_eq!(a.replace(&format!("a{turn}"), "", false, 2 * turn), Ok(()));
-        assert_eq!(
-            b.replace(&format!("b{turn}"), "", false, 2 * turn + 1),
-            Ok(())
-        );
+        assert_eq!(a.replace(&format!("a{turn}"), "", 2 * turn), Ok(()));
+        assert_eq!(b.replace(&format!("b{turn}"), "", 2 * turn + 1), Ok(()));
         let all = kept(&b);
         assert!(
             all.contains(&(Reason::Foreign, format!("a{turn}"))),
@@ -132,10 +122,10 @@ fn what_nobody_has_signed_is_never_taken_for_a_later_text_of_the_same_tab() {
     let shelf = shelf(None);
     let mut tab = tab(&shelf, "a");
     for turn in 0..3 {
-        assert_eq!(tab.replace("mine", "", false, turn), Ok(()));
+        assert_eq!(tab.replace("mine", "", turn), Ok(()));
         assert!(shelf.write(PLAN, Some(&format!("older page {turn}"))));
     }
-    assert_eq!(tab.replace("mine", "", false, 9), Ok(()));
+    assert_eq!(tab.replace("mine", "", 9), Ok(()));
     assert_eq!(kept(&tab).len(), 3);
 }
 
@@ -149,7 +139,7 @@ fn a_text_that_was_written_over_in_the_same_moment_becomes_a_version_when_it_is_
         "nothing of this tab is over it"
     );
     assert_eq!(kept(&tab), []);
-    assert_eq!(tab.replace("mine", "", false, 2), Ok(()));
+    assert_eq!(tab.replace("mine", "", 2), Ok(()));
     assert_eq!(tab.heard("theirs", 3), Ok(()));
     assert_eq!(kept(&tab)[..1], one(Reason::Foreign, "theirs"));
 }
@@ -160,10 +150,12 @@ fn equal_texts_are_one_version_and_the_stronger_reason_counts() {
     let mut tab = tab(&shelf, "a");
     for time in 1..5 {
         assert!(shelf.write(PLAN, Some("{damaged")));
-        tab.has_read("{damaged".to_owned(), time != 1);
-        assert_eq!(tab.replace("mine", "", true, time), Ok(()));
+        if time != 1 {
+            tab.has_read("{damaged".to_owned());
+        }
+        assert_eq!(tab.replace("mine", "", time), Ok(()));
     }
-    assert_eq!(kept(&tab), one(Reason::Unread, "{damaged"));
+    assert_eq!(kept(&tab), one(Reason::Foreign, "{damaged"));
     assert_eq!(tab.versions()[0].time, 4);
 }
 
@@ -173,32 +165,15 @@ fn plan(name: &str, vms: u64) -> String {
 
 /// Reloads the page and edits the stored plan.
 fn edit_after_reload(shelf: &Fake, text: &str, time: u64) {
-    assert_eq!(reader(shelf, "a").replace(text, "", false, time), Ok(()));
-}
-
-#[test]
-fn replaced_plans_are_kept_whatever_their_names_and_number() {
-    let shelf = shelf(None);
-    assert!(shelf.write(EARLIER, Some("from before")));
-    let mut tab = tab(&shelf, "a");
-    let mut expected = vec!["from before".to_owned()];
-    for time in 1..60 {
-        for name in ["My cluster", "", &format!("Shop {time}")] {
-            expected.push(plan(name, time));
-            assert_eq!(tab.replace(&plan(name, time), "", true, time), Ok(()));
-        }
-    }
-    assert_eq!(
-        BTreeSet::from_iter(tab.all()),
-        BTreeSet::from_iter(expected)
-    );
+    assert_eq!(reader(shelf, "a").replace(text, "", time), Ok(()));
 }
 
 #[test]
 fn edits_drop_only_old_states_of_edited_plans() {
     let shelf = shelf(Some(&plan("Cork", 0)));
     let mut tab = reader(&shelf, "a");
-    assert_eq!(tab.replace(&plan("Galway", 1), "", true, 1), Ok(()));
+    assert_eq!(tab.shelve(&plan("Cork", 0), 0), Ok(()));
+    assert_eq!(tab.replace(&plan("Galway", 1), "", 1), Ok(()));
     edit_after_reload(&shelf, &plan("Galway", 2), 2);
     for time in 3..100 {
         edit_after_reload(&shelf, &plan("Cork", time), time);
@@ -209,46 +184,21 @@ fn edits_drop_only_old_states_of_edited_plans() {
         all[MAX_CHANGED..],
         [
             (Reason::Changed, plan("Galway", 2)),
-            (Reason::Replaced, plan("Cork", 0))
+            (Reason::Kept, plan("Cork", 0))
         ]
     );
-}
-
-#[test]
-fn a_viewed_cluster_becomes_a_version_only_if_some_tab_edits_it() {
-    let shelf = shelf(Some("mine"));
-    let mut tab = reader(&shelf, "a");
-    let view = |tab: &mut Keep<Fake>, text: &str, time| {
-        assert_eq!(tab.replace(text, "", true, time), Ok(()));
-        tab.mark_only_viewed();
-    };
-    view(&mut tab, "one", 1);
-    view(&mut tab, "two", 2);
-    assert_eq!(tab.replace("two, edited", "", false, 3), Ok(()));
-    view(&mut tab, "three", 4);
-    assert!(shelf.write(PLAN, Some("three, edited")));
-    tab.join("three, edited");
-    view(&mut tab, "four", 5);
-    assert_eq!(tab.all(), ["four", "three, edited", "two, edited", "mine"]);
 }
 
 #[test]
 fn a_saved_version_survives_later_edits_by_the_tab_that_wrote_it() {
     let shelf = shelf(None);
     let (mut a, mut b) = (tab(&shelf, "a"), tab(&shelf, "b"));
-    assert_eq!(a.replace("wanted", "", false, 1), Ok(()));
+    assert_eq!(a.replace("wanted", "", 1), Ok(()));
     assert_eq!(b.keep("wanted", Reason::Foreign, 2), Ok(()));
     assert_eq!(a.shelve("wanted", 3), Ok(()));
-    assert_eq!(a.replace("edited", "", false, 4), Ok(()));
-    assert_eq!(b.replace("other", "", false, 5), Ok(()));
+    assert_eq!(a.replace("edited", "", 4), Ok(()));
+    assert_eq!(b.replace("other", "", 5), Ok(()));
     assert_eq!(b.all(), ["other", "edited", "wanted"]);
-}
-
-#[test]
-fn a_default_name_gets_the_first_free_number() {
-    let stored = [plan("Lab", 1), plan("Lab 2", 1), "{damaged".to_owned()];
-    assert_eq!(unused_name("Lab", &stored), "Lab 3");
-    assert_eq!(unused_name("Shop", &stored), "Shop");
 }
 
 #[test]
@@ -257,14 +207,14 @@ fn guarded_texts_are_never_dropped_rather_is_nothing_stored() {
     let mut tab = tab(&shelf, "a");
     for time in 0..MAX_GUARDED as u64 {
         assert!(shelf.write(PLAN, Some(&format!("foreign {time}"))));
-        assert_eq!(tab.replace("mine", "", false, time), Ok(()));
+        assert_eq!(tab.replace("mine", "", time), Ok(()));
     }
     assert!(shelf.write(PLAN, Some("one too many")));
-    assert_eq!(tab.replace("mine", "", false, 99), Err(Unkept::TooMany));
+    assert_eq!(tab.replace("mine", "", 99), Err(Unkept::TooMany));
     assert_eq!(tab.stored().as_deref(), Some("one too many"));
     let oldest = tab.versions().pop().map(|version| version.key);
     assert!(oldest.is_some_and(|key| tab.discard(&key)));
-    assert_eq!(tab.replace("mine", "", false, 99), Ok(()));
+    assert_eq!(tab.replace("mine", "", 99), Ok(()));
 }
 
 #[test]
@@ -282,8 +232,8 @@ fn what_somebody_wants_to_keep_stays_however_many_others_come() {
         Some(Reason::Kept)
     );
     // Opened, changed and replaced, it is still one version, and still wanted.
-    assert_eq!(tab.replace("wanted", "", true, 98), Ok(()));
-    assert_eq!(tab.replace("another", "", true, 99), Ok(()));
+    assert_eq!(tab.replace("wanted", "", 98), Ok(()));
+    edit_after_reload(&shelf, "another", 99);
     let wanted = tab.versions().into_iter();
     let wanted = wanted.filter(|version| tab.text(&version.key).as_deref() == Some("wanted"));
     assert_eq!(
@@ -298,16 +248,13 @@ fn where_there_is_no_room_nothing_is_lost() {
     let shelf = shelf(Some(&large));
     shelf.room.set(1_000);
     let mut tab = tab(&shelf, "a");
-    assert_eq!(tab.replace("mine", "", false, 1), Err(Unkept::Refused));
+    assert_eq!(tab.replace("mine", "", 1), Err(Unkept::Refused));
     assert_eq!(tab.stored(), Some(large.clone()));
     // A version of it is there, but the new text does not fit.
     shelf.room.set(1_500);
-    assert_eq!(
-        tab.replace(&"y".repeat(900), "", false, 2),
-        Err(Unkept::Refused)
-    );
+    assert_eq!(tab.replace(&"y".repeat(900), "", 2), Err(Unkept::Refused));
     assert_eq!(tab.stored(), Some(large.clone()));
-    assert_eq!(tab.replace("mine", "", false, 3), Ok(()));
+    assert_eq!(tab.replace("mine", "", 3), Ok(()));
     assert_eq!(kept(&tab), one(Reason::Foreign, &large));
 }
 
@@ -317,7 +264,7 @@ fn a_plan_without_room_for_a_version_can_still_be_changed() {
     let shelf = shelf(Some(&large));
     shelf.room.set(1_000);
     let mut tab = reader(&shelf, "a");
-    assert_eq!(tab.replace("changed", "", false, 1), Ok(()));
+    assert_eq!(tab.replace("changed", "", 1), Ok(()));
     assert_eq!(tab.stored().as_deref(), Some("changed"));
     assert_eq!(kept(&tab), []);
 }

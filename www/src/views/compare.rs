@@ -11,13 +11,15 @@ use yew::prelude::*;
 use super::Page;
 use crate::ask::texts::Open;
 use crate::ask::topics::Compare;
-use crate::browser::storage::{InTab, Listed, in_tab, keep_in_tab};
+use crate::browser::storage::{InTab, format_time, in_tab, keep_in_tab};
 use crate::browser::worker::{self, Heard};
 use crate::dialogs::versions::use_listed;
 use crate::kit::answer::pieces;
 use crate::kit::how::About;
 use crate::kit::{Answer, Card, FAILURE, FileButton, Icon, Shared, empty_state};
+use crate::library::{Item, Listed};
 use crate::state::open::Refusal;
+use crate::state::place::Id;
 use crate::state::{Look, Model, example};
 
 /// A plan in memory that the open one can be compared with.
@@ -73,11 +75,13 @@ pub fn compare(page: Page<'_>) -> Html {
     let is_wanted = |(source, _): &(Source, About)| look(*source).params == model.look.params;
     let wanted = sources.iter().position(is_wanted);
     sources.rotate_left(wanted.unwrap_or_default());
-    html! { <Comparison {sources} /> }
+    html! { <Comparison key={&*model.document().id} id={model.document().id.clone()} {sources} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct ComparisonProps {
+    /// The ID of the open plan.
+    id: Id,
     /// The first one is selected at first.
     sources: Vec<(Source, About)>,
 }
@@ -101,7 +105,8 @@ impl From<&(Source, About)> for Other {
 
 #[component]
 fn Comparison(props: &ComparisonProps) -> Html {
-    let versions = use_listed();
+    let open = Item::Plan(props.id.clone());
+    let versions = use_listed(move |one| one.item != open && !matches!(one.item, Item::Fleet(_)));
     let other = use_state(|| props.sources.first().map(Other::from));
     let error = use_state(String::new);
     // Takes a link or a plan document, and the value of its option.
@@ -196,7 +201,7 @@ fn list(
         let (value, label) = source.words();
         option(value.to_owned(), label.to_owned())
     };
-    let version = |(at, version): (usize, &Listed)| match version.time.as_str() {
+    let version = |(at, version): (usize, &Listed)| match format_time(version.time).as_str() {
         "" => option(at.to_string(), version.name.clone()),
         time => option(at.to_string(), format!("{}, {time}", version.name)),
     };

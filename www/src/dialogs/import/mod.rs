@@ -3,6 +3,7 @@
 //! Plans, links and exports with several clusters open immediately. Other tables change the plan
 //! only after the user confirms a preview.
 
+mod destination;
 mod form;
 mod progress;
 
@@ -15,6 +16,7 @@ use headroom::report::blocks::TextSection;
 use js_sys::Array;
 use yew::prelude::*;
 
+use super::unsaved::not_saved;
 use crate::ask::Plans;
 use crate::ask::fleet::{Export, TakeEach};
 use crate::ask::inventory::{Choose, CompareSlots, Look, Preview, Seen, Take};
@@ -24,7 +26,9 @@ use crate::browser::worker::{Heard, Worker, ask_alone, prepare_each};
 use crate::kit::answer::Piece;
 use crate::kit::dialog::close;
 use crate::kit::{Dialog, Shared};
+use crate::library::Item;
 use crate::state::open::{Arrived, Refusal};
+use crate::state::place::Id;
 use crate::state::{self, Action, Clusters, FleetAction, Model, Notice, Offer, example};
 pub use form::finding;
 use progress::Working;
@@ -39,19 +43,24 @@ pub struct ImportProps {
     /// The open plan, which may change while the files are read.
     pub plan: Rc<Plan>,
     pub revision: Option<Revision>,
+    /// The source of the open fleet.
+    pub fleet: Option<Rc<str>>,
     pub dispatch: Callback<Action>,
 }
 
 impl PartialEq for ImportProps {
     fn eq(&self, other: &ImportProps) -> bool {
-        self.texts == other.texts && Rc::ptr_eq(&self.plan, &other.plan)
+        self.texts == other.texts
+            && Rc::ptr_eq(&self.plan, &other.plan)
+            && self.revision == other.revision
     }
 }
 
 /// The earlier import of the same files, whose options the user wants to change.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub struct Revision {
     form: Rc<str>,
+    fleet: Id,
     has_edits: bool,
 }
 
@@ -61,7 +70,9 @@ pub fn revision(model: &Model, texts: &Array) -> Option<Revision> {
     let (files, form) = clusters.source.as_ref()?;
     (files == texts).then(|| Revision {
         form: form.clone(),
-        has_edits: clusters.entries.iter().any(|entry| entry.is_edited()),
+        fleet: clusters.id.clone(),
+        has_edits: !clusters.report.is_empty()
+            || clusters.entries.iter().any(|entry| entry.is_edited()),
     })
 }
 
@@ -111,7 +122,10 @@ pub fn Import(props: &ImportProps) -> Html {
         own_part(plan, &example::all()).map(Rc::new)
     });
     let own = Option::clone(&own);
+    // Clusters that wait for the choice between adding and replacing.
+    let waiting = use_state(|| None::<Clusters>);
     let hear = {
+        let wait = waiting.setter();
         let (preview, part, props) = (preview.setter(), part.setter(), props.clone());
         let questions = questions.clone();
         move |seen: Option<Seen>| match seen {
@@ -124,9 +138,9 @@ pub fn Import(props: &ImportProps) -> Html {
                 part.set(None);
                 preview.set(Some(Rc::from(new)));
             }
-            Some(Seen::Fleet(export)) => end(&props, [fleet(export, &props, None)]),
-            Some(Seen::Clusters(export)) => end(&props, [fleet(export, &props, Some(""))]),
-            Some(Seen::Plans(texts)) => end(&props, [shelved(&texts)]),
+            Some(Seen::Fleet(export)) => open_fleet(export, &props, None, &wait),
+            Some(Seen::Clusters(export)) => open_fleet(export, &props, Some(""), &wait),
+            Some(Seen::Plans(texts)) => end(&props, [restore(&texts)]),
             Some(Seen::Opened(arrived)) => end(&props, [arrived.into_action(&props.what)]),
             None => end(&props, [Arrived::unanswered().into_action(&props.what)]),
         }
@@ -185,6 +199,11 @@ pub fn Import(props: &ImportProps) -> Html {
         let props = props.clone();
         Callback::from(move |()| end(&props, []))
     };
+    if let Some((imported, open)) = waiting.as_ref().zip(props.fleet.as_ref()) {
+        let props = props.clone();
+        let choose = move |choice: Option<FleetAction>| end(&props, choice.map(Action::Fleet));
+        return destination::dialog(imported, open, &choose.into());
+    }
     let Some((shown, details)) = (*preview).clone().zip(details) else {
         return html! { <Working what="Reading" part={*part} cancel={Some(cancel)} /> };
     };
@@ -196,7 +215,7 @@ pub fn Import(props: &ImportProps) -> Html {
             part.set(Some(0.0));
             let (props, form) = (props.clone(), form_text(&form));
             if is_each {
-                take_each(&worker, props, form);
+                take_each(&worker, props, form, waiting.setter());
             } else {
                 take(&worker, props, form, own.as_ref());
             }
@@ -217,7 +236,7 @@ pub fn Import(props: &ImportProps) -> Html {
             <form ref={form} {oninput} onchange={move |_| refresh()} {onsubmit}>
                 { form::content(&shown, &props.what, &questions.borrow(), &details) }
                 if replaces_edits {
-                    <p class="soft">{ "Importing again replaces the clusters that you edited. Their earlier versions are under “Plans in this browser”." }</p>
+                    <p class="soft">{ "The new import does not have your edits. The edited clusters stay under “Plans in this browser”." }</p>
                 }
                 <div class="dialog-buttons">
                     <Working what="Working" part={*part} />
@@ -251,30 +270,46 @@ fn take(worker: &Reader, props: ImportProps, form: String, own: Option<&Rc<Plan>
 }
 
 /// Imports every cluster separately. The open plan is unchanged.
-fn take_each(worker: &Reader, props: ImportProps, form: String) {
-    worker.ask(TakeEach { form: form.clone() }, None, move |taken| {
-        let action = match taken.unwrap_or_else(|| Err(Refusal::unanswered())) {
+fn take_each(worker: &Reader, props: ImportProps, form: String, wait: Waiting) {
+    worker.ask(
+        TakeEach { form: form.clone() },
+        None,
+        move |taken| match taken.unwrap_or_else(|| Err(Refusal::unanswered())) {
             Ok((export, remembered)) => {
                 storage::keep_columns(&remembered);
-                fleet(export, &props, Some(&form))
+                open_fleet(export, &props, Some(&form), &wait);
             }
-            Err(refusal) => Action::Notify(Notice::refused(&refusal)),
-        };
-        end(&props, [action]);
-    });
+            Err(refusal) => end(&props, [Action::Notify(Notice::refused(&refusal))]),
+        },
+    );
 }
 
-/// Shows the fleet table. `form` has the import options, unless the source is a fleet file.
-fn fleet(export: Export, props: &ImportProps, form: Option<&str>) -> Action {
+type Waiting = UseStateSetter<Option<Clusters>>;
+
+/// Shows the fleet table, after a question if another fleet is open. `form` has the import options,
+/// unless the source is a fleet file.
+fn open_fleet(export: Export, props: &ImportProps, form: Option<&str>, wait: &Waiting) {
     if export.members.is_empty() {
-        return Action::Notify(Notice::failure("The file contains no clusters."));
+        let notice = Notice::failure("The file contains no clusters.");
+        return end(props, [Action::Notify(notice)]);
     }
     let source = form.map(|form| (props.texts.clone(), form.into()));
-    Action::Fleet(FleetAction::Import(Clusters::new(
-        export,
-        &props.what,
-        source,
-    )))
+    let clusters = Clusters::new(export, &props.what, source);
+    if props.fleet.is_some() && props.revision.is_none() {
+        return wait.set(Some(clusters));
+    }
+    // An import of the same files supersedes one that contains none of the user's work.
+    let superseded = props.revision.as_ref().filter(|old| !old.has_edits);
+    let deleted = superseded.map(|old| {
+        storage::library(|library| library.delete(&Item::Fleet(old.fleet.clone())));
+        Action::Deleted(old.fleet.clone())
+    });
+    end(
+        props,
+        [Action::Fleet(FleetAction::Import(clusters))]
+            .into_iter()
+            .chain(deleted),
+    );
 }
 
 /// Ends the import with these actions.
@@ -286,21 +321,15 @@ fn end(props: &ImportProps, actions: impl IntoIterator<Item = Action>) {
     }
 }
 
-/// Adds a backup's plans to the saved versions. The first one becomes the newest.
-fn shelved(texts: &[String]) -> Action {
-    let kept = texts
-        .iter()
-        .rev()
-        .filter(|text| storage::shelve(text).is_ok());
-    let number = kept.count();
-    let plans = counted(number as u64, "plan", "plans");
-    let notice = if number == texts.len() {
-        Notice::note(format!("Added {plans} to the saved versions."))
-    } else {
-        Notice::failure(format!(
-            "Only {plans} of {} could be saved, because browser storage is full or blocked.",
-            texts.len()
-        ))
+/// Adds a backup's plans and fleets to those in this browser.
+fn restore(texts: &[String]) -> Action {
+    let count = storage::library(|library| library.restore(texts, storage::random()));
+    let text = match count as u64 {
+        0 => "This browser already has every plan in the file.".to_owned(),
+        count => format!("Added {} to this browser.", counted(count, "plan", "plans")),
     };
-    Action::Notify(notice.offering(Offer::Versions))
+    Action::Notify(match storage::flush() {
+        Ok(()) => Notice::note(text).offering(Offer::Versions),
+        Err(cause) => not_saved(cause),
+    })
 }

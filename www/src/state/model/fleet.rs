@@ -1,30 +1,40 @@
-//! Applies fleet actions, and keeps the open cluster's row in step with the user's own plan.
+//! Applies fleet actions, and keeps each cluster's row in step with its plan.
 
 use std::rc::Rc;
 
-use yew::Reducible;
-
 use super::{Age, Model};
-use crate::ask::fleet::{Export, Rating};
+use crate::ask::fleet::Rating;
 use crate::kit::Shared;
 use crate::state::fleet::{Advice, FleetAction};
-use crate::state::{Action, Clusters, Look, Notice};
+use crate::state::place::{Id, cluster_id, split_cluster_id};
+use crate::state::{Clusters, Document};
 
 impl Model {
     pub(super) fn change_fleet(&mut self, action: FleetAction) {
         match (action, &mut self.clusters) {
-            (FleetAction::Import(clusters), _) => {
-                self.clusters = Some(clusters);
-                self.look = self.look.with_view("clusters");
+            (FleetAction::Add(added), Some(clusters)) => {
+                clusters.append(added);
+                self.look_at(self.look.with_view("clusters"));
             }
-            (FleetAction::Resuming(what), None) => {
-                self.clusters = Some(Clusters::new(Export::default(), &what, None));
+            (FleetAction::Import(clusters) | FleetAction::Add(clusters), _) => {
+                self.set_fleet(clusters);
+                self.look_at(self.look.with_view("clusters"));
             }
-            (FleetAction::Resumed(clusters), Some(waiting)) if waiting.entries.is_empty() => {
-                self.resume_fleet(clusters);
+            (FleetAction::Reloaded(stored), Some(clusters)) if stored.id == clusters.id => {
+                let known = clusters.entries.len();
+                clusters
+                    .entries
+                    .extend(stored.entries.into_iter().skip(known));
+                (clusters.what, clusters.loaded, clusters.source) =
+                    (stored.what, stored.loaded, None);
             }
-            (FleetAction::Open(index, look), _) => self.open_cluster(index, look),
-            (FleetAction::Detach, Some(clusters)) => clusters.discard_from(0),
+            (FleetAction::Open(index, look), Some(clusters)) => {
+                clusters.table.shows_notes = false;
+                let id = cluster_id(&clusters.id, index);
+                if self.switch_to(&id) {
+                    self.look_at(look);
+                }
+            }
             (FleetAction::Rated(plan, rating), Some(clusters)) => {
                 if let Some(entry) = clusters.with_plan(&plan) {
                     let cause = "The calculation failed. Reload the page.";
@@ -53,69 +63,40 @@ impl Model {
         }
     }
 
-    /// The saved plan is newer than the stored fleet, so it replaces the cluster that was open.
-    fn resume_fleet(&mut self, mut clusters: Clusters) {
-        let own = self.own_plan().filter(|_| !self.is_first_visit).cloned();
-        let history = self.aside.as_ref().map_or(&self.history, |(own, _)| own);
-        let open = clusters.open.take().zip(own);
-        if let Some((index, own)) = open
-            && let Some(entry) = clusters.entries.get_mut(index).map(Rc::make_mut)
-            && entry.plan.as_ref().is_some_and(|old| old.name == own.name)
-        {
-            if entry.imported.as_ref() == Some(&own) {
-                entry.imported = Some(own.clone());
-            }
-            clusters.switch(history.steps(), Some(index));
-            clusters.follow(history.steps(), &own);
+    /// Opens a fleet, and closes a cluster that belongs to another one.
+    pub(super) fn set_fleet(&mut self, mut clusters: Clusters) {
+        if clusters.id.is_empty() {
+            clusters.id = self.new_id();
         }
-        self.clusters = Some(clusters).filter(|clusters| !clusters.entries.is_empty());
+        if split_cluster_id(&self.document.id).is_some_and(|(fleet, _)| fleet != &*clusters.id) {
+            self.close();
+        }
+        self.clusters = Some(clusters);
+        self.warning = None;
     }
 
-    fn open_cluster(&mut self, index: usize, look: Look) {
+    /// A cluster of the open fleet as a plan.
+    pub(super) fn cluster_document(&self, id: &Id) -> Option<Document> {
+        let clusters = self.clusters.as_ref()?;
+        let entry = clusters.entry(id)?;
+        let mut document = Document::from_storage(id.clone(), entry.plan.clone()?);
+        let remarks = [entry.remarks.as_slice(), &clusters.remarks].concat();
+        document.history.set_remarks(Some(Rc::new(remarks)));
+        Some(document)
+    }
+
+    /// Copies the plans that were opened into their rows.
+    pub(super) fn follow_cluster(&mut self) {
+        let is_final = self.age() == Age::Current && !self.report().is_open;
+        let (plan, report) = (self.plan().clone(), self.report().clone());
         let Some(clusters) = &mut self.clusters else {
             return;
         };
-        clusters.table.shows_notes = false;
-        let Some(entry) = clusters.entries.get(index).cloned() else {
-            return;
-        };
-        let Some(plan) = entry.plan.clone() else {
-            return;
-        };
-        let is_open = clusters.open == Some(index);
-        let remarks = [entry.remarks.as_slice(), &clusters.remarks].concat();
-        if self.is_shared() {
-            self.apply(Action::BackToMine);
+        for other in &self.others {
+            clusters.update(&other.id, other.plan());
         }
-        if !is_open {
-            let notice = Notice::opened(&format!("the cluster “{}”", entry.name), remarks);
-            self.apply(Action::Open(plan, notice));
-            if let Some(clusters) = &mut self.clusters {
-                clusters.switch(self.history.steps(), Some(index));
-            }
-        }
-        self.apply(Action::Look(look));
-    }
-
-    fn apply(&mut self, action: Action) {
-        *self = Rc::unwrap_or_clone(Rc::new(self.clone()).reduce(action));
-    }
-
-    /// Copies the user's own plan into its cluster. `is_new_step` is false if an action only moves
-    /// within the undo history, or has recorded its own switch.
-    pub(super) fn follow_cluster(&mut self, before: &Model, is_new_step: bool) {
-        let is_final = self.age() == Age::Current && !self.report().is_open;
-        let (plan, report) = (self.plan().clone(), self.report().clone());
-        let Some(clusters) = self.clusters.as_mut().filter(|_| self.aside.is_none()) else {
-            return;
-        };
-        let step = self.history.steps();
-        if is_new_step && self.opened != before.opened {
-            clusters.switch(step, None);
-        } else if is_new_step && !before.is_shared() && step > before.history.steps() {
-            clusters.discard_from(step);
-        }
-        clusters.follow(step, &plan);
+        clusters.update(&self.document.id, &plan);
+        clusters.open = clusters.index_of(&self.document.id);
         // The overview searches longer than the table, so its result takes precedence.
         let shown = report.answers.as_ref().filter(|_| is_final);
         let shown = shown.map(|answers| &answers.verdict.summary);
@@ -137,6 +118,7 @@ mod tests {
     use std::rc::Rc;
 
     use headroom::model::Plan;
+    use yew::Reducible;
 
     use super::Model;
     use crate::ask::at_once;
@@ -145,8 +127,14 @@ mod tests {
     use crate::kit::Shared;
     use crate::state::{Action, Clusters, Edit, FleetAction, Look, example};
 
+    impl Model {
+        fn apply(&mut self, action: Action) {
+            *self = Rc::unwrap_or_clone(Rc::new(self.clone()).reduce(action));
+        }
+    }
+
     fn with_fleet() -> Model {
-        let mut model = Model::of(Rc::new(example::plan()), Rc::default());
+        let mut model = Model::new(Rc::new(example::plan()), Rc::default(), 0);
         let clusters = Clusters::new(export(), "the test", None);
         model.apply(Action::Fleet(FleetAction::Import(clusters)));
         model
@@ -182,7 +170,7 @@ mod tests {
         for _ in 0..4 {
             model.apply(Action::Undo);
         }
-        assert_eq!(**model.plan(), example::plan());
+        assert_eq!(model.plan().name, "A");
         assert_eq!(rows(&model), [("A", false), ("B", false)]);
         model.apply(Action::Redo);
         model.apply(Action::Redo);
@@ -193,7 +181,7 @@ mod tests {
     fn another_plan_never_replaces_a_cluster() {
         let mut model = with_fleet();
         open(&mut model, 0);
-        model.apply(Action::Undo);
+        model.apply(Action::open(Plan::clone(model.plan()), "a copy"));
         rename(&mut model, "Mine");
         open(&mut model, 1);
         model.apply(Action::OpenLink(Ok(Rc::new(example::plan()))));
@@ -205,21 +193,30 @@ mod tests {
     }
 
     #[test]
-    fn a_plan_from_another_tab_never_replaces_a_cluster() {
+    fn another_tab_changes_only_the_cluster_with_the_same_id() {
         let mut model = with_fleet();
         open(&mut model, 0);
-        model.apply(Action::Merge(Rc::new(example::plan())));
+        let named = |name| Rc::new(Plan::empty(name, example::plan().platform));
+        model.apply(Action::Merge("other".into(), named("A")));
         assert_eq!(rows(&model), [("A", false), ("B", false)]);
+        let second = super::cluster_id(&model.place().fleet_id().unwrap(), 1);
+        model.apply(Action::Merge(second, named("B2")));
+        assert_eq!(rows(&model), [("A", false), ("B2", true)]);
+        assert_eq!(model.plan().name, "A");
     }
 
     #[test]
-    fn a_plan_with_the_same_name_does_not_replace_a_detached_cluster() {
+    fn added_clusters_get_unused_names() {
         let mut model = with_fleet();
-        open(&mut model, 0);
-        let namesake = Plan::empty("A", model.plan().platform);
-        model.apply(Action::Fleet(FleetAction::Detach));
-        model.apply(Action::Merge(Rc::new(namesake)));
-        assert_eq!(rows(&model), [("A", false), ("B", false)]);
+        model.apply(Action::Fleet(FleetAction::Add(Clusters::new(
+            export(),
+            "again",
+            None,
+        ))));
+        assert_eq!(
+            rows(&model),
+            ["A", "B", "A 2", "B 2"].map(|name| (name, false))
+        );
     }
 
     #[test]
@@ -231,7 +228,7 @@ mod tests {
             model.apply(Action::Answered(model.plan().clone(), report));
         };
         model.apply(Action::open(invalid, "a plan"));
-        open(&mut model, 1);
+        model.apply(Action::open(example::plan(), "the example"));
         assess(&mut model);
         assert!(model.answers().is_some());
         model.apply(Action::Undo);

@@ -23,6 +23,7 @@ impl Model {
     pub(super) fn reduce_proposal(&mut self, action: ProposalAction) {
         match action {
             ProposalAction::Try(change) => drop(self.propose(change)),
+            ProposalAction::Read(_) if self.is_unknown_address() => {}
             ProposalAction::Read(text) => {
                 self.proposal = None;
                 self.unread_proposal = Some(text);
@@ -100,7 +101,7 @@ mod tests {
     use crate::state::{Action, Field};
 
     fn previewing() -> Rc<Model> {
-        let model = Rc::new(Model::of(Rc::new(cluster()), Rc::default()));
+        let model = Rc::new(Model::new(Rc::new(cluster()), Rc::default(), 0));
         let (before, after) = (model.plan().clone(), Rc::new(enlarged()));
         model.reduce(Action::Apply(Applied { before, after }))
     }
@@ -112,7 +113,7 @@ mod tests {
     #[test]
     fn a_preview_changes_the_plan_only_when_it_is_marked_as_done() {
         let model = previewing();
-        assert_eq!((&**model.plan(), model.touched), (&cluster(), false));
+        assert_eq!((&**model.plan(), model.can_undo()), (&cluster(), false));
         assert_eq!(proposed(&model), Some(&enlarged()));
         assert_eq!(model.look.view, PREVIEW_ROUTE);
 

@@ -7,7 +7,7 @@ use yew::Reducible;
 use super::Model;
 use crate::plan::route_of;
 use crate::state::rows::follow_hosts;
-use crate::state::{Action, Notice};
+use crate::state::{Action, Notice, Offer, Origin};
 
 impl Reducible for Model {
     type Action = Action;
@@ -16,23 +16,22 @@ impl Reducible for Model {
         let mut model = (*self).clone();
         let is_not_typed = match &action {
             Action::Edit(edit) => edit.typing().is_none(),
-            Action::Undo | Action::Redo | Action::Open(..) => true,
-            Action::OpenLink(_) | Action::BackToMine | Action::Merge(_) => true,
+            Action::Undo | Action::Redo => true,
+            Action::Merge(id, _) => *id == self.document.id,
             _ => false,
         };
-        let is_new_step = !matches!(action, Action::Undo | Action::Redo | Action::Fleet(_));
         if is_not_typed {
             model.epoch += 1;
             model.is_typing = false;
             model.aim = None;
         }
-        let is_edit = matches!(action, Action::Edit(_) | Action::Merge(_) | Action::Undo);
+        let is_edit = matches!(action, Action::Edit(_) | Action::Merge(..) | Action::Undo);
         match action {
             Action::Edit(edit) => model.edit(&edit),
             Action::Apply(change) => model.preview(change),
             Action::Proposal(action) => model.reduce_proposal(action),
             Action::EndTyping => {
-                model.history.end_typing();
+                model.document.history.end_typing();
                 model.is_typing = false;
             }
             Action::Undo => model.undo(),
@@ -44,13 +43,28 @@ impl Reducible for Model {
             Action::OpenTexts(texts, what) => model.importing = Some((texts, what)),
             Action::EndImport => model.importing = None,
             Action::Fleet(action) => model.change_fleet(action),
-            Action::OpenLink(Ok(plan)) => model.open_link(plan),
+            Action::OpenLink(Ok(plan)) => model.open_link(plan, None),
+            Action::Linked(id, link) => {
+                let document = model.document_mut(&id);
+                if let Some(document) = document.filter(|one| one.origin == Origin::Shared) {
+                    document.link = Some(link);
+                }
+            }
+            Action::Visit(visit) => model.visit(*visit),
+            Action::DismissWarning => model.warning = None,
+            Action::Unreadable(refusal) => {
+                model.has_unreadable = true;
+                model.notify(Notice::unreadable(&refusal));
+            }
+            Action::Saved => Rc::make_mut(&mut model.notices)
+                .retain(|notice| notice.offer != Some(Offer::Download)),
+            Action::Deleted(id) => model.remove(&id),
             Action::OpenLink(Err(refusal)) => model.notify(Notice::refused(&refusal)),
             Action::KeepCopy => model.keep_copy(),
             Action::BackToMine => model.back_to_mine(),
             Action::Forget => model.forget(),
             Action::Notify(notice) => model.notify(notice),
-            Action::RestoreRemarks(remarks) => model.history.set_remarks(Some(remarks)),
+            Action::RestoreRemarks(remarks) => model.document.history.set_remarks(Some(remarks)),
             Action::Dismiss(at) => {
                 if at < model.notices.len() {
                     Rc::make_mut(&mut model.notices).remove(at);
@@ -75,12 +89,7 @@ impl Reducible for Model {
                 model.fail(failed);
             }
             Action::FailOnly(hosts) => model.fail(hosts),
-            Action::Look(look) => {
-                model.look.view = look.view;
-                model.look.params = look.params;
-                model.aim = None;
-                model.fail(look.failed);
-            }
+            Action::Look(look) => model.look_at(look),
             Action::Aim(field) => {
                 model.look = model.look.with_view(route_of(field));
                 model.aim = Some((field, model.aim.map_or(0, |(_, times)| times + 1)));
@@ -90,28 +99,19 @@ impl Reducible for Model {
                 model.fail(model.look.failed.clone());
             }
             Action::Simulated(simulated) => model.simulated = simulated,
-            Action::Merge(plan) => {
-                if plan != *model.plan() {
-                    // Another tab may have opened a different plan, which must not replace a row.
-                    if plan.name != model.plan().name
-                        && let Some(clusters) = &mut model.clusters
-                    {
-                        clusters.discard_from(0);
-                    }
-                    model.history.take_over(plan);
-                    model.follow_rows(self.plan());
-                    model.refresh_messages();
-                }
-            }
+            Action::Merge(id, plan) => model.merge(&id, plan),
         }
-        if !model.look.failed.is_empty() && self.plan().hosts != model.plan().hosts {
+        let is_same_plan = self.document.id == model.document.id;
+        if is_same_plan && !model.look.failed.is_empty() && self.plan().hosts != model.plan().hosts
+        {
             model.fail(follow_hosts(&model.look.failed, self.plan(), model.plan()));
         }
         if is_edit {
             model.report_closed_preview(&self);
         }
-        model.end_first_visit();
-        model.follow_cluster(&self, is_new_step);
+        model.reveal_example();
+        model.follow_cluster();
+        model.follow_inputs(&self);
         Rc::new(model)
     }
 }

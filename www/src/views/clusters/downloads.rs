@@ -5,9 +5,8 @@ use headroom::report::fleet::Fleet;
 use yew::prelude::*;
 
 use super::Page;
-use crate::ask::fleet::ToFleetFile;
-use crate::browser::{files, worker};
-use crate::kit::Shared;
+use crate::browser::files;
+use crate::dialogs::share::save_fleet;
 use crate::state::{Action, Clusters, Notice};
 
 /// The button that saves the table as CSV.
@@ -23,22 +22,7 @@ pub fn others(page: Page<'_>, clusters: &Clusters) -> Html {
         let changes = before.map(|before| fleet.changes(before));
         fleet_markdown(fleet, &changes.unwrap_or_default())
     });
-    let (dispatch, entries) = (page.dispatch.clone(), clusters.entries.clone());
-    let plans = move |_| {
-        let plans = entries.iter().filter_map(|entry| entry.plan.clone());
-        let dispatch = dispatch.clone();
-        worker::ask(
-            ToFleetFile(plans.map(Shared).collect()),
-            None,
-            move |text| {
-                save(
-                    ("clusters.headroom.json", "application/json"),
-                    text,
-                    &dispatch,
-                );
-            },
-        );
-    };
+    let plans = save_fleet(clusters, page.dispatch);
     html! {
         <>
             <button type="button" class="plain no-print" disabled={clusters.pending() > 0} onclick={markdown}>{ "Export Markdown" }</button>

@@ -13,6 +13,7 @@ use headroom::units::{Memory, Percent, parse_percent, shown};
 
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
 use crate::ask::size::{Number, Size};
+use crate::state::{escape, unescape};
 use crate::views::start::inputs::{self, Errors};
 use crate::views::start::vm_rows::{self, ALL_ROWS, MAX_ROWS, Row};
 
@@ -403,33 +404,6 @@ fn percent(text: &str, least: u64, most: u64) -> Result<Option<Percent>, String>
     share
         .map(Some)
         .ok_or_else(|| format!("Enter a percentage from {least} to {most}."))
-}
-
-/// Percent-encodes everything that could be a separator in the address.
-fn escape(text: &str) -> String {
-    let mut escaped = String::new();
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b".-".contains(&byte) {
-            escaped.push(byte.into());
-        } else {
-            escaped += &format!("%{byte:02X}");
-        }
-    }
-    escaped
-}
-
-/// Decodes percent-encoding. A `%` without two hexadecimal digits stays as it is.
-fn unescape(text: &str) -> String {
-    let mut parts = text.split('%');
-    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
-    for part in parts {
-        let split = part.split_at_checked(2);
-        let decoded = split.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
-        let (byte, rest) = decoded.unwrap_or((b'%', part));
-        bytes.push(byte);
-        bytes.extend(rest.bytes());
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 #[cfg(test)]

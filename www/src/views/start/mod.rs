@@ -3,6 +3,7 @@
 mod description;
 mod exports;
 pub(super) mod inputs;
+mod params;
 mod quick_form;
 mod tasks;
 pub(super) mod vm_rows;
@@ -19,7 +20,7 @@ pub fn check_my_cluster(page: Page<'_>) -> Html {
     html! {
         <div class="start-ways">
             { exports::drop_zone() }
-            <QuickForm replaces_cluster={page.model.has_cluster()} dispatch={page.dispatch.clone()} />
+            <QuickForm look={page.model.look.clone()} dispatch={page.dispatch.clone()} />
             { exports::hints(page.dispatch) }
         </div>
     }
@@ -28,7 +29,7 @@ pub fn check_my_cluster(page: Page<'_>) -> Html {
 /// What the overview shows below its heading for a plan without hosts and VMs.
 pub fn empty_plan(page: Page<'_>) -> Html {
     let action = html! {
-        <a class="button primary" href="#/new" onclick={page.on_link("new")}>{ "Check my cluster" }</a>
+        <a class="button primary" href={page.href("new")} onclick={page.on_link("new")}>{ "Check my cluster" }</a>
     };
     let text = "An export or a few numbers are enough to find out whether every VM restarts after a host fails.";
     empty_state(

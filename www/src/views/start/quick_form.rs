@@ -9,36 +9,57 @@ use yew::prelude::*;
 
 use super::description::{Description, id};
 use super::inputs::{Errors, Input};
-use super::vm_rows;
+use super::{params, vm_rows};
 use crate::browser::page::focus_soon;
 use crate::browser::storage;
 use crate::kit::{Card, Segment, segmented};
-use crate::state::{Action, Notice, Offer};
-use crate::versions::unused_name;
+use crate::state::{Action, Look, Notice, Offer};
 
 /// The context of the form.
 #[derive(Properties, PartialEq)]
 pub struct QuickFormProps {
-    /// Whether a cluster is open, which the new one replaces.
-    pub replaces_cluster: bool,
+    /// The view, whose parameters are the content of the form.
+    pub look: Look,
     pub dispatch: Callback<Action>,
 }
 
-type Form = UseStateHandle<Description>;
+/// The content of the form, and the callback that changes it.
+#[derive(Clone)]
+struct Form {
+    content: Description,
+    onchange: Callback<Description>,
+}
+
+impl std::ops::Deref for Form {
+    type Target = Description;
+
+    fn deref(&self) -> &Description {
+        &self.content
+    }
+}
 
 fn edit<T>(form: &Form, change: impl Fn(&mut Description, T) + 'static) -> Callback<T> {
     let form = form.clone();
     Callback::from(move |value| {
         let mut changed = (*form).clone();
         change(&mut changed, value);
-        form.set(changed);
+        form.onchange.emit(changed);
     })
 }
 
 /// The form. Errors appear with the first attempt to submit it, and then follow each edit.
 #[component]
 pub fn QuickForm(props: &QuickFormProps) -> Html {
-    let form = use_state(Description::default);
+    let look = props.look.clone();
+    let form = Form {
+        content: params::read(&look.params),
+        onchange: props.dispatch.reform(move |content| {
+            Action::Look(Look {
+                params: params::write(&content),
+                ..look.clone()
+            })
+        }),
+    };
     let was_submitted = use_state(|| false);
     let errors = form
         .plan()
@@ -52,7 +73,7 @@ pub fn QuickForm(props: &QuickFormProps) -> Html {
             event.prevent_default();
             match form.plan() {
                 Ok(mut plan) => {
-                    plan.name = unused_name(&plan.name, &storage::all());
+                    plan.name = storage::unused_name(&plan.name);
                     let notice = Notice::note("Created your cluster. Add details in Inventory.");
                     dispatch.emit(Action::Open(plan.into(), notice.offering(Offer::Undo)));
                 }
@@ -95,9 +116,6 @@ pub fn QuickForm(props: &QuickFormProps) -> Html {
                 </fieldset>
                 <div class="inline quick-submit">
                     <button class="primary">{ "Check this cluster" }</button>
-                    if props.replaces_cluster {
-                        <small>{ "This replaces the open cluster. You can undo it." }</small>
-                    }
                 </div>
             </form>
         </Card>

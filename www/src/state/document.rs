@@ -1,0 +1,67 @@
+//! A plan with its identity and its own undo history.
+
+use std::rc::Rc;
+
+use headroom::model::Plan;
+
+use super::history::History;
+use super::place::Id;
+
+/// Where a plan belongs, which decides where it is saved.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// No cluster is open. The plan is the example, which is not shown.
+    Blank,
+    /// The example, which is not saved. Its first edit makes it the user's own.
+    Example,
+    /// The user's own plan, saved in browser storage.
+    Own,
+    /// A plan from a link, saved in the address.
+    Shared,
+}
+
+/// A plan that was opened in this tab.
+#[derive(Debug, Clone)]
+pub struct Document {
+    /// Stays the same through all edits.
+    pub id: Id,
+    /// Where the plan is saved.
+    pub origin: Origin,
+    /// The plan as it was read from storage or a link. A new plan has none.
+    pub loaded: Option<Rc<Plan>>,
+    /// The latest link of a shared plan.
+    pub link: Option<Rc<str>>,
+    pub(super) history: History,
+    /// The plan that was open when this one was created. Undo returns to it.
+    pub(super) previous: Option<Id>,
+    /// The plan that undo has left for this one. Redo returns to it.
+    pub(super) next: Option<Id>,
+}
+
+impl Document {
+    /// A plan that is not saved yet.
+    pub(super) fn new(id: Id, origin: Origin, plan: Rc<Plan>) -> Document {
+        Document {
+            id,
+            origin,
+            loaded: None,
+            link: None,
+            history: History::of(plan),
+            previous: None,
+            next: None,
+        }
+    }
+
+    /// A plan that needs no saving until it is edited.
+    pub(super) fn from_storage(id: Id, plan: Rc<Plan>) -> Document {
+        Document {
+            loaded: Some(plan.clone()),
+            ..Document::new(id, Origin::Own, plan)
+        }
+    }
+
+    /// The plan with all edits.
+    pub fn plan(&self) -> &Rc<Plan> {
+        self.history.plan()
+    }
+}

@@ -1,0 +1,75 @@
+//! The content of the quick form as address parameters, so that it survives Back and a reload.
+
+use headroom::model::{PlatformId, PlatformVersion, StorageKind};
+use headroom::settings::choices::Choice;
+
+use super::description::Description;
+use super::vm_rows::{MAX_ROWS, Row};
+use crate::state::{escape, unescape};
+
+/// The parameters for a form.
+pub fn write(form: &Description) -> Vec<(String, String)> {
+    let version = form.version.map(PlatformVersion::key);
+    let platform = version.or(form.platform.map(|platform| platform.facts().key));
+    let storage = form.chosen_storage.map(|kind| kind.word().key);
+    let row = |row: &Row| row.each_ref().map(|text| escape(text)).join(":");
+    let params = [
+        ("platform", platform.unwrap_or_default().to_owned()),
+        ("hosts", escape(&form.hosts)),
+        ("memory", escape(&form.memory)),
+        ("cores", escape(&form.cores)),
+        ("storage", storage.unwrap_or_default().to_owned()),
+        ("drives", escape(&form.drives)),
+        ("drivesize", escape(&form.drive_size)),
+        ("rows", Vec::from_iter(form.vms.iter().map(row)).join(",")),
+    ];
+    params.map(|(name, value)| (name.to_owned(), value)).into()
+}
+
+/// The form for these parameters. Missing ones keep their defaults.
+pub fn read(params: &[(String, String)]) -> Description {
+    let mut form = Description::default();
+    for (name, value) in params {
+        match name.as_str() {
+            "platform" => {
+                form.version = PlatformVersion::from_key(value);
+                form.platform =
+                    PlatformId::from_key(value).or(form.version.map(PlatformVersion::base));
+            }
+            "hosts" => form.hosts = unescape(value),
+            "memory" => form.memory = unescape(value),
+            "cores" => form.cores = unescape(value),
+            "storage" => form.chosen_storage = StorageKind::of_key(value),
+            "drives" => form.drives = unescape(value),
+            "drivesize" => form.drive_size = unescape(value),
+            "rows" => form.vms = value.split(',').take(MAX_ROWS).map(read_row).collect(),
+            _ => {}
+        }
+    }
+    form
+}
+
+fn read_row(text: &str) -> Row {
+    let mut cells = text.split(':');
+    std::array::from_fn(|_| unescape(cells.next().unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_typed_text_is_restored() {
+        let form = Description {
+            platform: Some(PlatformId::Proxmox),
+            chosen_storage: Some(StorageKind::Ceph),
+            hosts: "4 & 5".to_owned(),
+            drive_size: "1,92 TB".to_owned(),
+            vms: vec![["", "1,5", "a:ü%"].map(str::to_owned)],
+            ..Description::default()
+        };
+        for form in [form, Description::default()] {
+            assert_eq!(read(&write(&form)), form);
+        }
+    }
+}
