@@ -185,7 +185,7 @@ test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) =
   assert.deepEqual(await stops('.losses > div:first-child'), [1]);
   await page.locator('.tabs [aria-current]').focus();
   await press(page, 'ArrowRight', 'Enter');
-  await viewOf(page, 'growth').waitFor();
+  await viewOf(page, 'down').waitFor();
   assert.deepEqual(problems, []);
 });
 

@@ -1,4 +1,4 @@
-// The Growth view: headroom and its inputs, the forecast, and advice on demand.
+// The headroom and its inputs, the forecast, and advice on demand.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
@@ -8,16 +8,10 @@ const openGrowth = async (t) => openPage(await launchBrowser(t), await servePage
 
 test('headroom leads with the verified figure, and advice is calculated on demand', async (t) => {
   const { page, problems } = await openGrowth(t);
+  await openDetails(page.locator('.best-headroom'));
   const figure = async (selector) => Number.parseInt(await page.locator(`#headroom ${selector}`).innerText(), 10);
-  const [byCapacity, withRestart] = [await figure('.checked-headroom p'), await figure('.hero')];
+  const [byCapacity, withRestart] = [await figure('.best-headroom > p:first-of-type'), await figure('.hero')];
   assert.ok(withRestart > 0 && withRestart <= byCapacity, `${withRestart} of ${byCapacity}`);
-
-  const hosts = partOf(page, 'Hosts to buy');
-  await hosts.getByText('All VMs fit on the existing hosts while tolerating 1 host failure').waitFor();
-  await openDetails(hosts);
-  await hosts.getByRole('rowheader', { name: /^Single host/ }).waitFor();
-  assert.match(await hosts.innerText(), /while tolerating 2 host failures[\s\S]*Why fewer are not enough/);
-  assert.equal(await hosts.getByRole('link', { name: 'Size new hosts' }).getAttribute('href'), '#/size');
 
   const mix = partOf(page, 'Headroom for two VM sizes');
   assert.equal(await mix.locator('.advice').count(), 0);
@@ -33,25 +27,27 @@ test('headroom leads with the verified figure, and advice is calculated on deman
 
 test('the VM sizes and the growth rate can be entered and reset, and invalid text is kept', async (t) => {
   const { page, problems } = await openGrowth(t);
-  const form = page.getByRole('form', { name: 'Growth assumptions' });
+  const form = page.locator('.growth-inputs');
+  for (const title of ['Count another VM size', 'When will it be full?', 'Headroom for two VM sizes']) await page.getByText(title).click();
   const enter = async (label, text) => {
     await form.getByLabel(label).fill(text);
     await form.getByLabel(label).blur();
   };
   const value = (label) => form.getByLabel(label).inputValue();
-  await enter('VM to add: memory', '16');
+  await enter('VM size: memory', '16');
   await page.getByText(/more VMs of 16 GiB and 2 vCPUs can be added/).waitFor();
   assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
-  await enter('VM to add: vCPUs', 'lots');
+  await enter('VM size: vCPUs', 'lots');
   await enter('Second size: memory', '4');
   await enter('Second size: vCPUs', '1');
   await enter('Monthly growth', '2,5');
   await page.getByText(/At 2.5% growth a month and in the best case, capacity lasts \d+ months?/).waitFor();
   assert.match(await form.getByRole('alert').innerText(), /“lots” is not a whole number/);
-  assert.equal(await value('VM to add: vCPUs'), 'lots');
+  assert.equal(await value('VM size: vCPUs'), 'lots');
   assert.equal(await value('Second size: memory'), '4 GiB');
   assert.equal(await value('Second size: vCPUs'), '1');
   assert.equal(await value('Monthly growth'), '2.5%');
+  await settled(page);
   assert.deepEqual(await accessibilityProblems(page), []);
 
   await enter('Monthly growth', '4');
@@ -63,7 +59,7 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
   await form.getByRole('button', { name: 'Reset to no forecast' }).click();
   await form.getByRole('button', { name: 'Reset to the most frequent size' }).click();
   await page.getByText(/more VMs of 8 GiB and 2 vCPUs can be added/).waitFor();
-  assert.equal(await value('VM to add: vCPUs'), '2');
+  assert.equal(await value('VM size: vCPUs'), '2');
   assert.equal(await form.getByText('Default').count(), 3);
   assert.deepEqual(problems, []);
 });

@@ -207,10 +207,9 @@ export const settled = (page) =>
 /** The section, tab and sub-view of each route. */
 export const ROUTES = {
   overview: ['Overview'],
-  hosts: ['Failover', 'Host failures', 'Simulate'],
-  failures: ['Failover', 'Host failures', 'All combinations'],
-  outage: ['Failover', 'Host failures', 'Outage time'],
-  growth: ['Failover', 'Growth'],
+  hosts: ['Failover', 'Simulate'],
+  down: ['Failover', 'A host is down'],
+  add: ['Failover', 'Add VMs'],
   size: ['Failover', 'Size new hosts'],
   checks: ['Failover', 'Checks', 'All checks'],
   storage: ['Failover', 'Checks', 'Storage'],
@@ -240,6 +239,9 @@ export const ROUTES = {
 
 /** The view that contains each former one. */
 export const MERGED = {
+  failures: 'hosts',
+  outage: 'hosts',
+  growth: 'add',
   present: 'short',
 };
 

@@ -5,6 +5,7 @@ import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, 
 import { workbook } from './workbook.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
+const unfoldChecks = (page) => page.locator('.other-checks > summary').click();
 const tile = (page, check) => page.locator(`[data-check=${check}]`);
 const upload = (page, name, content) =>
   page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
@@ -23,6 +24,7 @@ test('checks and the search lead to their fields, and entering a value settles t
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await upload(page, 'plan.json', JSON.stringify(PLAN));
   await verdictOf(page).filter({ hasText: /Any 1 of 3 hosts/ }).waitFor();
+  await unfoldChecks(page);
   for (const [check, link, id, value] of [
     ['ha', 'Confirm HA', 'setting-policy-haEnabled', 'yes'],
     ['storage', 'Set the storage type', 'setting-storage-kind', 'ceph'],
@@ -30,6 +32,7 @@ test('checks and the search lead to their fields, and entering a value settles t
     await tile(page, check).getByText(link).click();
     await page.locator(`#${id}:focus`).selectOption(value);
     await openView(page, 'overview');
+    await unfoldChecks(page);
     await tile(page, check).getByText('Pass', { exact: true }).waitFor();
   }
 
@@ -106,6 +109,7 @@ test('import notes stay with the cluster, and the message only confirms the impo
   await affecting.getByRole('button', { name: 'Mark as resolved' }).click();
   await page.getByRole('heading', { name: 'No import note affects the status' }).waitFor();
   await openView(page, 'overview');
+  await unfoldChecks(page);
   await tile(page, 'rules').getByText('Assumed', { exact: true }).waitFor();
 
   await upload(page, 'plan.json', JSON.stringify(PLAN));

@@ -49,8 +49,8 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   const machine = await context.newCDPSession(page);
   await page.getByRole('link', { name: 'Failover Can I lose a host?' }).click();
   await page.waitForFunction(() => location.hash === '#/hosts');
-  await page.getByRole('link', { name: 'Growth', exact: true }).click();
-  await page.waitForFunction(() => location.hash === '#/growth');
+  await page.getByRole('link', { name: 'Add VMs', exact: true }).click();
+  await page.waitForFunction(() => location.hash === '#/add');
   await machine.send('Emulation.setCPUThrottlingRate', { rate: 8 });
   await page.goBack();
   await viewOf(page, 'hosts').waitFor();

@@ -32,7 +32,7 @@ for (const width of [1440, 390]) {
     const [served, context] = [await servePage(t), await watching(t, width)];
     const page = await context.newPage();
     const found = {};
-    const views = ['', 'new', 'calculator', 'size', 'overview', 'checks', 'moves', 'plan', 'plan/vms', 'hosts', 'hosts&failed=10,11', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth', 'readiness', 'rules', 'short'];
+    const views = ['', 'new', 'calculator', 'size', 'overview', 'checks', 'moves', 'plan', 'plan/vms', 'hosts', 'hosts&failed=10,11', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth', 'add', 'down&failed=1', 'readiness', 'rules', 'short'];
     for (const view of views) {
       await page.goto('about:blank');
       await page.goto(`${served.url}#/${view}`);

@@ -48,6 +48,8 @@ fn every_view_has_what_it_is_about() {
         ("migration", "id=\"vm-times\""),
         ("maintenance", "id=\"night\""),
         ("outage", "Calculating…"),
+        ("down", "Hosts that are down"),
+        ("add", "VMs to add"),
         ("growth", "id=\"frontier\""),
         ("rules", "id=\"platforms\""),
         ("report", "class=\"part\""),

@@ -82,6 +82,9 @@ fn pool_use(pool: &Pool, loss: Loss, failures: u32) -> Option<PoolUse> {
     })
 }
 
+/// The readiness check whose result is the status, which every view already shows.
+const REPEATS_VERDICT: &str = "N2";
+
 /// The results of the readiness checks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckReadiness;
@@ -132,12 +135,13 @@ impl Ask for CheckReadiness {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis().scoped(Scope::Readiness);
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
-        let mut findings: Vec<&Finding> = analysis.readiness().iter().collect();
+        let mut findings = analysis.readiness().to_vec();
+        findings.retain(|one| one.check.code != REPEATS_VERDICT);
         sort_by_key(&mut findings, |one| (one.level as u8, one.check.severity));
         let unknown = readiness::unknown_codes(plan).into_iter();
         Some(Checklist {
-            items: findings.into_iter().map(|one| item(plan, one)).collect(),
-            areas: Shared::new(scorecard(analysis.readiness())),
+            items: findings.iter().map(|one| item(plan, one)).collect(),
+            areas: Shared::new(scorecard(&findings)),
             unknown_codes: unknown.map(|code| code.to_string()).collect(),
             services: services::services(plan, answers).map(Shared::new),
         })

@@ -14,6 +14,7 @@
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`placement`] | Proposed placements and the fewest moves |
 //! | [`growth`] | The VMs that can be added with no other change |
+//! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`checks`] | Storage capacity, readiness and vendor rules |
 //! | [`texts`] | Links, plan files and exports |
 //! | [`inventory`] | Import previews and imports |
@@ -52,6 +53,7 @@ pub mod size;
 pub mod tables;
 pub mod texts;
 pub mod topics;
+pub mod what_if;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -193,6 +195,8 @@ questions! {
     /// Questions of the other views, and of dialogs.
     Views, Views of Plans:
     failure::EstimateOutage,
+    what_if::AddVms,
+    what_if::RemoveHosts,
     pairs::Pairs,
     topics::Topic,
     placement::ComparePlacements,

@@ -3,7 +3,7 @@
 use headroom::assess::Answers;
 use headroom::base::explain::Explanation;
 use headroom::model::Plan;
-use headroom::report::advice::{describe, describe_next, effect};
+use headroom::report::advice::{describe, effect};
 use headroom::report::blocks::TextSection;
 use headroom::report::compare::compare;
 use headroom::report::explain::about;
@@ -22,11 +22,10 @@ pub struct Topic(pub String);
 impl Ask for Topic {
     type Answer = Option<TextSection>;
 
-    fn answer(self, desk: &mut WorkerCache, tell: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+    fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis();
         let plan = analysis.plan();
         match self.0.as_str() {
-            "next" => describe_next(analysis, &mut |part| tell(Some(part))),
             "alternatives" => placement::alternatives(analysis),
             key => topic::of_page(plan, key).or_else(|| describe(analysis, key)),
         }
@@ -98,44 +97,5 @@ impl Ask for Effect {
 
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(TextSection)) -> TextSection {
         effect(&desk.plan(), &self.after, &self.groups)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Ask, Topic};
-    use crate::ask::{WorkerCache, encode};
-    use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, Witness};
-    use headroom::report::blocks::{Block, TextSection};
-    use headroom::units::Memory;
-
-    /// How many rows there are, and how many of them can be applied.
-    fn rows(text: &TextSection) -> (usize, usize) {
-        let tables = text.blocks.iter().filter_map(|block| match block {
-            Block::Table(table) => Some(table),
-            _ => None,
-        });
-        let rows: Vec<_> = tables.flat_map(|table| &table.rows).collect();
-        let applied = rows.iter().filter(|row| row.changed.is_some());
-        (rows.len(), applied.count())
-    }
-
-    /// Two hosts without a witness: one helps, and a third host does.
-    #[test]
-    fn what_is_to_be_done_arrives_line_by_line() {
-        let mut plan = Plan::empty("", PlatformId::HyperV2022);
-        plan.hosts.push(HostGroup {
-            count: 2,
-            ..HostGroup::new("host", Memory::from_gib(64), 16)
-        });
-        plan.vms.push(VmGroup::new("vm", Memory::from_gib(8), 2));
-        plan.policy.witness = Some(Witness::None);
-        let mut desk = WorkerCache::default();
-        desk.take(Some(&encode(&plan)));
-        let mut told = Vec::new();
-        let all = Topic("next".to_owned()).answer(&mut desk, &mut |part| told.extend(part));
-        let told: Vec<_> = told.iter().map(rows).collect();
-        assert_eq!(told, [(2, 0), (3, 0)]);
-        assert_eq!(all.as_ref().map(rows), Some((3, 2)));
     }
 }

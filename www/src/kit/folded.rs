@@ -16,13 +16,24 @@ pub struct FoldedProps {
     pub subtitle: AttrValue,
     #[prop_or_default]
     pub id: Option<AttrValue>,
+    /// Whether the card starts open.
+    #[prop_or_default]
+    pub open: bool,
+    /// Changes with the height of what is above. A closed card is then replaced, so that it does not shift.
+    #[prop_or_default]
+    pub position: AttrValue,
     pub children: Html,
 }
 
 /// A card that opens on demand. Reports show it open.
 #[component]
 pub fn Folded(props: &FoldedProps) -> Html {
-    let is_open = use_state(|| false);
+    let is_open = use_state_eq(|| props.open);
+    let position = use_mut_ref(|| props.position.clone());
+    if !*is_open {
+        position.replace(props.position.clone());
+    }
+    let key = position.borrow().to_string();
     let is_report = use_context::<Paper>().is_some();
     let heading = html! {
         <div>
@@ -47,8 +58,8 @@ pub fn Folded(props: &FoldedProps) -> Html {
         })
     };
     html! {
-        <section id={props.id.clone()} class="card folded">
-            <details {ontoggle}>
+        <section {key} id={props.id.clone()} class="card folded">
+            <details open={*is_open} {ontoggle}>
                 <summary>{ heading }{ Icon::Dropdown.html() }</summary>
                 if *is_open {
                     <div class="folded-content">{ props.children.clone() }</div>

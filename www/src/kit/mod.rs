@@ -43,7 +43,7 @@ pub use file_button::FileButton;
 pub use folded::Folded;
 pub use how::How;
 pub use icon::Icon;
-pub use request::{Requested, use_request};
+pub use request::{Requested, use_progressive_request, use_request};
 pub use shared::Shared;
 pub use state::{
     check_class, check_icon, check_state, check_style, icon, pill, status_pill, toned,

@@ -11,7 +11,8 @@ impl<'a> Alike<'a> {
     /// What those of the names have in common that are longer than this many letters. Words with blanks are no names of
     /// machines, but stand beside them.
     pub fn of(names: impl Iterator<Item = &'a str>, room: usize) -> Alike<'a> {
-        let mut names = names.filter(|name| name.chars().count() > room && !name.contains(' '));
+        let mut names = names
+            .filter(|name| name.chars().count() > room && !name.contains(' ') && !is_address(name));
         let (Some(first), Some(second)) = (names.next(), names.next()) else {
             return Alike::default();
         };
@@ -45,6 +46,11 @@ impl<'a> Alike<'a> {
     }
 }
 
+/// Whether a host is named by its IPv4 address, no part of which may be dropped.
+pub fn is_address(name: &str) -> bool {
+    name.parse::<std::net::Ipv4Addr>().is_ok()
+}
+
 /// How many bytes are the same, from letter to letter.
 fn same(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
     let pairs = one.zip(other).take_while(|(one, other)| one == other);
@@ -65,6 +71,10 @@ mod tests {
             (
                 ["dublin-prod-hv-01", "dublin-prod-hv-02", "dublin-prod-db.x"],
                 ["hv-01", "hv-02", "db.x"],
+            ),
+            (
+                ["10.17.135.71", "10.18.135.71", "10.18.136.71"],
+                ["10.17.135.71", "10.18.135.71", "10.18.136.71"],
             ),
             // There is room for them, or nothing in common.
             (["hv-01", "hv-02", "hv-03"], ["hv-01", "hv-02", "hv-03"]),

@@ -60,6 +60,23 @@ pub fn use_request<Q>(request: Q) -> Requested<Q::Answer>
 where
     Q: Ask + Clone + PartialEq,
 {
+    use_results(request, false)
+}
+
+/// Like [`use_request`], but the first partial result already replaces that of an earlier request.
+#[hook]
+pub fn use_progressive_request<Q>(request: Q) -> Requested<Q::Answer>
+where
+    Q: Ask + Clone + PartialEq,
+{
+    use_results(request, true)
+}
+
+#[hook]
+fn use_results<Q>(request: Q, is_progressive: bool) -> Requested<Q::Answer>
+where
+    Q: Ask + Clone + PartialEq,
+{
     let asked = (request, use_context::<About>());
     let received = use_state(|| None::<Received<Q>>);
     let has_result = received.as_ref().is_some_and(|last| last.is_complete);
@@ -69,7 +86,7 @@ where
         let hear = move |heard| {
             let (value, is_complete) = match heard {
                 // A partial result would replace a complete one, and move what is below it.
-                Heard::Part(_) if has_result => return,
+                Heard::Part(_) if has_result && !is_progressive => return,
                 Heard::Part(part) => (Some(part), false),
                 Heard::Answer(answer) => (answer, true),
             };

@@ -64,6 +64,7 @@ pub fn settles(plan: &Plan, check: &Check) -> Option<Link> {
             setting("Check the load and the limit", "policy.cpuLoadMhz")
         }
         CheckKind::Cpu => setting("Set a limit", "policy.vcpusPerCore"),
+        CheckKind::Inventory if !plan.import_notes.is_empty() => ("Review the import", NOTES),
         CheckKind::Inventory => ("Import an export", NOTES),
     })
 }

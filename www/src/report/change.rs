@@ -121,6 +121,15 @@ pub fn changed_vms(today: &Plan, proposed: &Plan) -> Table {
     table
 }
 
+/// A row for each VM that gets a restart preference.
+pub fn restart_hosts(today: &Plan, proposed: &Plan) -> Table {
+    let rows = shared_vms(today, proposed).into_iter().filter_map(|vm| {
+        let host = proposed.host_label(vm.new_preference()?).to_owned();
+        Some(vec![vm.name, host])
+    });
+    Table::new("Restart preferences", ["VM", "Restart host"], rows)
+}
+
 /// Every host by name, with its group.
 pub fn hosts_of(plan: &Plan) -> impl Iterator<Item = (String, &HostGroup)> {
     let members = plan.hosts.iter().flat_map(|group| {

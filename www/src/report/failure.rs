@@ -141,6 +141,7 @@ pub(super) fn changes(failures: &Failures, outcome: &FailureOutcome) -> Changes 
         moves: moves.collect(),
         down: outcome.vms(VmOutcome::FindsNoRoom).collect(),
         misfit,
+        ..Changes::default()
     }
 }
 

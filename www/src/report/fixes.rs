@@ -71,7 +71,7 @@ impl Fixes {
 }
 
 impl Remedy {
-    fn new(plan: &Plan, now: &Outlook, action: &Action) -> Remedy {
+    pub(super) fn new(plan: &Plan, now: &Outlook, action: &Action) -> Remedy {
         let needs_import = action.fixes.iter().any(|fix| {
             matches!(
                 fix,

@@ -32,6 +32,28 @@ pub struct LoadChart {
     pub unplaced: Option<Segment>,
     /// The number of hosts that a compact chart leaves out.
     pub omitted: usize,
+    /// What the highlighted part of a bar is.
+    pub arrival: Arrival,
+}
+
+/// How VMs come to a host.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum Arrival {
+    #[default]
+    Restarted,
+    Moved,
+    Added,
+}
+
+impl Arrival {
+    /// The words that follow a number of VMs.
+    pub fn phrase(self) -> &'static str {
+        match self {
+            Arrival::Restarted => "restarted here",
+            Arrival::Moved => "moved or started here",
+            Arrival::Added => "added here",
+        }
+    }
 }
 
 /// A part of a bar.
@@ -138,6 +160,7 @@ pub struct Changes {
     pub down: Vec<VmIndex>,
     /// The unit among them to draw on its closest host.
     pub misfit: Option<UnitIndex>,
+    pub arrival: Arrival,
 }
 
 /// The demand on one host.
@@ -293,6 +316,7 @@ impl<'a> Loads<'a> {
                 .collect(),
             unplaced: (!others.is_empty()).then(|| self.segment_of(&others, scale, rounded)),
             omitted: 0,
+            arrival: self.changes.arrival,
         }
     }
 
@@ -421,7 +445,11 @@ impl<'a> Loads<'a> {
             BarState::Serving => format!("{name}: {}", vms(here.vms)),
         };
         if here.restarted_vms > 0 {
-            text += &format!(" and {} restarted here", count(here.restarted_vms));
+            text += &format!(
+                " and {} {}",
+                count(here.restarted_vms),
+                self.changes.arrival.phrase()
+            );
         }
         for dimension in &self.cluster.dimensions {
             let capacity = self.cluster.host(host).capacity[*dimension];

@@ -11,6 +11,7 @@
 //! | [`outage`] | Recovery times and yearly downtime |
 //! | [`key_figures`] | The figures of the overview's cards |
 //! | [`placement`](mod@placement), [`move_times`] | Proposed placements and the fewest moves |
+//! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`topic`] | Results for one view, built when it opens |
 
 pub mod change;
@@ -25,6 +26,7 @@ mod outage;
 pub mod placement;
 mod scenarios;
 pub mod topic;
+pub mod what_if;
 mod worst_failure;
 
 use headroom::assess::{Answers, Basis};
@@ -132,6 +134,8 @@ pub struct Answered {
     pub refutation: Vec<Block>,
     /// Where the tested placement comes from.
     pub basis: String,
+    /// Whether the plan has no current placement, so that an even spread is assessed.
+    pub is_spread_assumed: bool,
     /// What can be done with the planned placement.
     pub offer: PlacementOffer,
     /// What each host carries now.
@@ -206,6 +210,7 @@ impl Answered {
             placement: placement(answers),
             refutation: refuted,
             basis: basis(cluster, answers.basis),
+            is_spread_assumed: answers.basis == Basis::Planned,
             offer: offer(answers),
             hosts: Shared::new(Hosts::new(plan, answers, answers.assumed_placement())),
         }

@@ -103,7 +103,7 @@ impl Recommendation {
         if answers.basis == Basis::Planned {
             let title = match answers.planned {
                 Answer::Placed(_) => "Every VM has a proposed host",
-                Answer::Impossible(_) => "No placement meets the target",
+                Answer::Impossible(_) => "No safe placement",
                 Answer::Undecided => "No placement was found",
             };
             return Some(without_moves(title, &planned));

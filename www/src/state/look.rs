@@ -26,6 +26,15 @@ pub enum Subject {
 }
 
 impl Look {
+    /// The parameter with names that the user typed, which a link without names omits.
+    pub const NAMES: &str = "names";
+
+    /// The value of a parameter.
+    pub fn param(&self, name: &str) -> Option<&str> {
+        let found = self.params.iter().find(|(own, _)| own == name);
+        found.map(|(_, value)| value.as_str())
+    }
+
     /// Another view with the same simulated failures.
     pub fn with_view(&self, view: &str) -> Look {
         if view == self.view {

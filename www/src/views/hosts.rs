@@ -12,25 +12,56 @@ use yew::prelude::*;
 use super::Page;
 use super::carry::{Carrying, Places, use_carrying};
 use super::failure::{
-    Revision, ScenarioTable, axis, bar_cells, beyond_target, chart_class, load_chart, load_legend,
-    restore_button, unplaced_row,
+    Revision, SIMULATION, ScenarioTable, axis, bar_cells, beyond_target, chart_class, combinations,
+    load_chart, load_legend, outage, restore_button, unplaced_row,
 };
 use super::under_pointer::use_under_pointer;
 use crate::kit::table::DataTable;
-use crate::kit::{How, Segment, Shared, segmented, sends, stop, toned};
+use crate::kit::{Folded, How, Segment, Shared, segmented, sends, stop, toned};
 use crate::report::{Answered, BarState, Fallout, LoadBar, LoadChart, PlacementOffer, Restarts};
 use crate::state::{Action, Age};
 
 /// The most bars in one chart. Browsers are slow to draw thousands of them.
 const MAX_BARS: usize = 240;
-/// The id of the line that names the simulated failure.
-const STATUS: &str = "simulation";
 
-/// The view of the hosts.
+/// The simulation, followed by the folded results. The address of one of those puts it first.
 pub fn hosts(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
         return page.without_answers();
     };
+    let fallout = page
+        .model
+        .simulated
+        .as_ref()
+        .and_then(|one| one.fallout.as_ref());
+    let position = fallout.map(|one| one.clause.clone()).unwrap_or_default();
+    let parts = [
+        (
+            "failures",
+            "All combinations",
+            "How many hosts can fail, and which pairs.",
+            combinations(page, answers),
+        ),
+        (
+            "outage",
+            "Outage time",
+            "How long VMs are down after the worst failure, and in a year.",
+            outage(page, answers),
+        ),
+    ];
+    let folded = |open: bool| -> Html {
+        let parts = parts
+            .iter()
+            .filter(|(key, ..)| (page.model.look.view == *key) == open);
+        let cards = parts.cloned().map(|(id, title, subtitle, content)| html! {
+            <Folded key={id} {id} {title} {subtitle} {open} position={position.clone()}><div class="stack">{ content }</div></Folded>
+        });
+        cards.collect()
+    };
+    html! { <>{ folded(true) }{ simulation(page, answers) }{ folded(false) }</> }
+}
+
+fn simulation(page: Page<'_>, answers: &Answered) -> Html {
     let simulated = page.model.simulated.as_ref();
     let hosts = simulated.map_or(&answers.hosts, |simulated| &simulated.hosts);
     let fallout = simulated.and_then(|simulated| simulated.fallout.as_ref());
@@ -53,7 +84,7 @@ pub fn hosts(page: Page<'_>) -> Html {
     html! {
         <section id="cluster" class="card">
             <div class="sim-header">
-                <div id={STATUS} class="sim-status" tabindex="-1" aria-live="polite">{ status(page, fallout) }</div>
+                <div id={SIMULATION} class="sim-status" tabindex="-1" aria-live="polite">{ status(page, fallout) }</div>
                 { placement_choice(page, answers) }
             </div>
             <div class="sim-panels">
@@ -75,7 +106,7 @@ pub fn hosts(page: Page<'_>) -> Html {
                     } else {
                         <div key="list" class="sim-panel">
                             <ScenarioTable revision={Revision::new(answers)} is_planned={page.model.is_planned}
-                                dispatch={page.dispatch.clone()} focus={STATUS} />
+                                dispatch={page.dispatch.clone()} />
                         </div>
                     }
                 </div>
@@ -103,6 +134,7 @@ fn status(page: Page<'_>, fallout: Option<&Fallout>) -> Html {
                 if page.model.look.failed.is_empty() {
                     <span class="soft no-print">{ "You can fail several hosts." }</span>
                 } else {
+                    <span class="no-print">{ page.link("down", html! { "What to do" }) }</span>
                     { restore_button(page.dispatch) }
                 }
             </div>

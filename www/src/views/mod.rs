@@ -26,6 +26,7 @@ mod start;
 mod topic;
 mod under_pointer;
 pub mod verdict;
+mod what_if;
 
 use yew::Html;
 
@@ -41,9 +42,8 @@ fn renderer(key: &str) -> Option<Draw> {
     Some(match key {
         "overview" => overview::overview,
         "hosts" => hosts::hosts,
-        "failures" => failure::combinations,
-        "outage" => failure::outage,
-        "growth" => growth::growth,
+        "down" => what_if::host_down_view,
+        "add" => what_if::add_vms_view,
         "size" => sizing::sizing,
         "checks" => checks::all_checks,
         "storage" => checks::storage,

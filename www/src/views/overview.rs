@@ -1,5 +1,6 @@
 //! The overview: the verdict, the worst failure, the fixes and a card for each main question.
 
+use headroom::SummaryStatus;
 use yew::prelude::*;
 
 use super::failure::worst_failure;
@@ -26,7 +27,7 @@ pub fn overview(page: Page<'_>) -> Html {
                 { start::empty_plan(page) }
             }
             if let Some(answers) = page.model.answers() {
-                <div class="split">{ worst_failure(page, answers) }{ fixes(page, answers) }</div>
+                <div class={classes!("split", (answers.verdict.summary.status <= SummaryStatus::Unconfirmed).then_some("needs-fix"))}>{ worst_failure(page, answers) }{ fixes(page, answers) }</div>
                 { questions(page, &answers.key_figures, answers.verdict.summary.status.recovers()) }
             }
             if !has_errors {
@@ -59,7 +60,7 @@ fn questions(page: Page<'_>, figures: &KeyFigures, has_headroom: bool) -> Html {
     );
     html! {
         <div class="cols3">
-            { card("growth", Icon::Shield, "Failover capacity", capacity) }
+            { card("add", Icon::Shield, "Failover capacity", capacity) }
             { card("migration", Icon::Migrate, "Migration downtime", figure(&figures.downtime)) }
             { placement }
         </div>

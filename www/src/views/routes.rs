@@ -114,7 +114,12 @@ impl Route {
 /// Former views: the released key, the key of the view with its content, and its shortcut.
 ///
 /// The address keeps the released key, so that the view can lead with that content.
-pub const MERGED: &[(&str, &str, Option<char>)] = &[("present", "short", Some('e'))];
+pub const MERGED: &[(&str, &str, Option<char>)] = &[
+    ("failures", "hosts", Some('f')),
+    ("outage", "hosts", Some('u')),
+    ("growth", "add", Some('g')),
+    ("present", "short", Some('e')),
+];
 
 /// Every view, in the order of the navigation.
 pub static ROUTES: &[Route] = {
@@ -123,36 +128,25 @@ pub static ROUTES: &[Route] = {
     };
     &[
         Route::new("overview", Overview, "Overview").letter('o'),
-        Route::new("hosts", Failover, "Host failures")
-            .titled("Simulate")
+        Route::new("hosts", Failover, "Simulate")
             .heading(
                 "What happens when a host fails?",
                 "Simulated failures do not change your cluster.",
             )
             .letter('h')
             .reported(),
-        Route::new("failures", Failover, "Host failures")
-            .titled("All combinations")
+        Route::new("down", Failover, "A host is down")
             .heading(
-                "How many hosts can fail?",
-                "Results for each number of failures and for each pair of hosts.",
+                "A host is down. What now?",
+                "Nothing here changes your inventory.",
             )
-            .letter('f')
-            .reported(),
-        Route::new("outage", Failover, "Host failures")
-            .titled("Outage time")
+            .letter('x'),
+        Route::new("add", Failover, "Add VMs")
             .heading(
-                "How long are VMs down after a failure?",
-                "All times are estimates.",
+                "Can I add these VMs?",
+                "Nothing changes until you add them to the inventory.",
             )
-            .letter('u')
-            .reported(),
-        Route::new("growth", Failover, "Growth")
-            .heading(
-                "How many more VMs fit?",
-                "The capacity that failover needs stays reserved.",
-            )
-            .letter('g')
+            .letter('i')
             .reported(),
         Route::new("size", Failover, "Size new hosts")
             .heading(

@@ -25,7 +25,7 @@ pub struct TopicProps {
     /// A line below the heading.
     #[prop_or_default]
     pub subtitle: AttrValue,
-    /// Controls beside the heading.
+    /// Controls beside the heading, or above a folded result.
     #[prop_or_default]
     pub actions: Html,
     /// How much of the result is shown.
@@ -64,6 +64,7 @@ pub fn Topic(props: &TopicProps) -> Html {
     }
     html! {
         <Folded id={props.topic.clone()} title={props.title.clone()} subtitle={props.subtitle.clone()}>
+            { props.actions.clone() }
             { result }
         </Folded>
     }
@@ -99,7 +100,7 @@ fn Calculated(shown: &TopicProps) -> Html {
     };
     let state = html! { <p class="state soft" role="status">{ progress }</p> };
     if shown.on_demand {
-        return html! { <div {key} {class}>{ content }{ shown.actions.clone() }{ state }</div> };
+        return html! { <div {key} {class}>{ content }{ state }</div> };
     }
     html! {
         <section class="topic" id={shown.topic.clone()} aria-busy={result.is_working.to_string()}>

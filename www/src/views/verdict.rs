@@ -1,12 +1,12 @@
-//! The verdict: the overview's header with a tile for each check, and the status in the top bar.
+//! The verdict: the overview's header with a tile for each check that needs attention, and the status in the top bar.
 
 use std::rc::Rc;
 
 use headroom::base::Status;
-use headroom::base::words::counted;
+use headroom::base::words::{are, counted, list, verb};
 use headroom::model::{FailureUnit, Plan};
-use headroom::report::VerdictText;
-use headroom::{Check, CheckState, SummaryStatus};
+use headroom::settings::choices::Choice;
+use headroom::{Check, CheckState, Summary, SummaryStatus};
 use yew::prelude::*;
 
 use super::Page;
@@ -15,7 +15,7 @@ use crate::plan::settles;
 use crate::report::Answered;
 use crate::state::{Action, Age, Edit, Model};
 
-/// A longer finding, which only an import can cause, is clamped in its tile. The Checks tab has all of it.
+/// A longer text is clamped in its tile. The Checks tab has all of it.
 const MAX_TILE_TEXT: usize = 160;
 
 /// The class that dims a verdict which is not about the current plan.
@@ -54,7 +54,7 @@ fn missing(model: &Model) -> (&'static str, &'static str) {
     } else if plan.host_count() == 0 && !plan.hosts.is_empty() {
         (
             "No host is in service yet.",
-            "To see how many hosts the VMs need, open Failover › Growth.",
+            "To see how many hosts the VMs need, open Failover › Add VMs.",
         )
     } else {
         (
@@ -120,32 +120,81 @@ pub fn header(page: Page<'_>) -> Html {
                             { for staleness(model).map(|text| html! { <em>{ " " }{ text }</em> }) }
                         </output>
                     </h1>
-                    <p class="detail soft">{ detail(text) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
+                    <p class="detail soft">{ detail(&text.summary, answers.is_spread_assumed) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
                 </div>
                 { target(page, answers) }
             </div>
-            <ul class="tiles" aria-label="Checks">
-                { for text.summary.checks.iter().map(|check| tile(page, check)) }
-            </ul>
+            { checks(page, &text.summary) }
         </section>
     }
 }
 
-/// The reason for a status that needs attention. Otherwise, how much of the status is assumed.
-fn detail(text: &VerdictText) -> String {
-    if text.summary.status != SummaryStatus::Safe {
-        return text.detail.clone();
+/// The one sentence below the headline, which names the checks that decide the status.
+fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
+    let named = |state| {
+        let checks = summary.checks.iter().filter(|check| check.state == state);
+        let names: Vec<&str> = checks.map(|check| check.kind.word().phrase).collect();
+        let noun = if names.len() == 1 { "check" } else { "checks" };
+        (
+            names.len() as u64,
+            format!("{} {noun}", list(names, usize::MAX)),
+        )
+    };
+    // The headline of a cluster that recovers already states this.
+    let basis = if is_spread_assumed {
+        ", assuming that VMs are spread evenly"
+    } else {
+        ""
+    };
+    match summary.status {
+        SummaryStatus::NotSafe => {
+            let (number, checks) = named(CheckState::Fail);
+            format!("The {checks} {}{basis}.", verb(number, "fail"))
+        }
+        SummaryStatus::Unconfirmed => {
+            let (number, checks) = named(CheckState::Unconfirmed);
+            format!(
+                "No check fails, but the {checks} {} attention{basis}.",
+                verb(number, "need")
+            )
+        }
+        SummaryStatus::NotApplicable => "There is no failover to check.".to_owned(),
+        SummaryStatus::Safe | SummaryStatus::Tight => match named(CheckState::Assumed).0 {
+            0 => "Every check that applies passes.".to_owned(),
+            number => format!(
+                "No check fails, but {number} {} assumed, not confirmed.",
+                are(number)
+            ),
+        },
     }
-    let checks = text.summary.checks.iter();
-    match checks
-        .filter(|check| check.state == CheckState::Assumed)
-        .count() as u64
-    {
-        0 => "Every check that applies passes.".to_owned(),
-        assumed => format!(
-            "No check fails. {} assumed, not confirmed.",
-            counted(assumed, "check is", "checks are")
-        ),
+}
+
+/// A tile for each check that needs attention. The others are folded into their counts.
+fn checks(page: Page<'_>, summary: &Summary) -> Html {
+    let (others, urgent): (Vec<&Check>, Vec<&Check>) = summary
+        .checks
+        .iter()
+        .partition(|check| check.state.is_acceptable() && !check.is_overcommitted());
+    let states = [
+        (CheckState::Pass, "passed"),
+        (CheckState::Assumed, "assumed"),
+        (CheckState::NotApplicable, "not applicable"),
+    ];
+    let counts = states.into_iter().filter_map(|(state, word)| {
+        let number = others.iter().filter(|check| check.state == state).count();
+        (number > 0).then(|| format!("{number} {word}"))
+    });
+    let counts = Vec::from_iter(counts).join(", ");
+    let tiles = |label: &'static str, checks: &[&Check]| {
+        html! { <ul class="tiles" aria-label={label}>{ for checks.iter().map(|check| tile(page, check, &summary.headline)) }</ul> }
+    };
+    html! {
+        <>
+            if !urgent.is_empty() { { tiles("Checks that need attention", &urgent) } }
+            if !others.is_empty() {
+                <details class="other-checks"><summary>{ counts }</summary>{ tiles("Other checks", &others) }</details>
+            }
+        </>
     }
 }
 
@@ -158,14 +207,20 @@ fn emblem(tone: Status) -> Html {
     html! { <span class={classes!("emblem", tone.key())}>{ icon.html() }</span> }
 }
 
-fn tile(page: Page<'_>, check: &Check) -> Html {
+fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
+    let is_repeated = check.finding == headline && !check.detail.is_empty();
+    let text = if is_repeated {
+        &check.detail
+    } else {
+        &check.finding
+    };
     let is_open = matches!(check.state, CheckState::Assumed | CheckState::Unconfirmed);
     let link = is_open.then(|| settles(page.model.plan(), check)).flatten();
     html! {
         <li class={format!("is-{}", check_style(check).0)} data-check={check.key()}>
             <div><h2>{ check.label() }</h2>{ check_state(check) }</div>
             <p class="caption">
-                <span class={(check.finding.len() > MAX_TILE_TEXT).then_some("clamped")}>{ &check.finding }</span>
+                <span class={(text.len() > MAX_TILE_TEXT).then_some("clamped")}>{ text }</span>
                 { for link.map(|(text, target)| html! { <>{ " " }{ page.link_to(target, text) }</> }) }
             </p>
         </li>

@@ -1,5 +1,6 @@
 //! Draws a [`LoadChart`]: named host bars with a scale and a limit line.
 
+use headroom::base::words::capitalised;
 use yew::prelude::*;
 
 use crate::kit::chart::width_class;
@@ -162,7 +163,7 @@ pub fn bar_cells(bar: &LoadBar, is_proposed: bool) -> Html {
                     </g>
                 </svg>
             </span>
-            <span key={bar.value.clone()} class={classes!("load-value", is_bad.then_some("broken"))}>{ &bar.value }</span>
+            <span key={bar.value.clone()} class={classes!("load-value", is_bad.then_some("broken"), (bar.state == BarState::Maintenance).then_some("soft"))}>{ &bar.value }</span>
             <span class="hidden">{ &bar.description }</span>
         </>
     }
@@ -203,7 +204,7 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
         ),
         (
             "is-restarted",
-            any(|bar| bar.restarted.is_some()).then(|| "Restarted here".to_owned()),
+            any(|bar| bar.restarted.is_some()).then(|| capitalised(chart.arrival.phrase())),
         ),
         (
             "is-misfit",

@@ -14,6 +14,7 @@ use super::notes::{beyond_target, failure_link, restore_button};
 use super::request::{Revision, use_reply};
 use crate::ask::failure::DrawFailure;
 use crate::kit::how::About;
+use crate::kit::names::is_address;
 use crate::kit::{Card, Segment, icon, note, segmented, sends};
 use crate::page::Page;
 use crate::report::{Answered, Remark, Scenario, WorstFailure};
@@ -102,7 +103,9 @@ fn offered(picture: &WorstFailure) -> Vec<&Scenario> {
 
 /// The length in bytes of the prefix that all names share, without any digits at its end.
 fn common_prefix(names: &[&String]) -> usize {
-    let Some(first) = names.first() else { return 0 };
+    let Some(first) = names.first().filter(|name| !is_address(name)) else {
+        return 0;
+    };
     let is_shared = |end: &usize| {
         let prefix = first.get(..*end).unwrap_or_default();
         names
@@ -261,6 +264,7 @@ mod tests {
             (["pve-01", "pve-02"], "pve-"),
             (["hv10", "hv11"], "hv"),
             (["node-alpha", "node-atlas"], "node-"),
+            (["10.17.135.71", "10.18.135.72"], ""),
             (["north", "nordic"], ""),
             (["ü1", "ü12"], "ü"),
         ] {

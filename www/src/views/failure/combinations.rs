@@ -14,11 +14,8 @@ use crate::page::Page;
 use crate::report::Answered;
 use crate::views::matrix::PairMatrix;
 
-/// The view of all combinations.
-pub fn combinations(page: Page<'_>) -> Html {
-    let Some(answers) = page.model.answers() else {
-        return page.without_answers();
-    };
+/// All combinations of failures.
+pub fn combinations(page: Page<'_>, answers: &Answered) -> Html {
     let (target, _) = answers.wanted;
     let rows = answers.levels.rows.len();
     let beyond = rows.min(target as usize + 1);

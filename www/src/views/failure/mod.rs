@@ -1,4 +1,4 @@
-//! Host failures: the overview's worst failure, and the parts of the three failure views.
+//! Host failures: the overview's worst failure, and the parts of the Simulate view.
 
 mod bars;
 mod card;
@@ -11,7 +11,7 @@ mod scenarios;
 pub use bars::{axis, bar_cells, chart_class, load_chart, load_legend, unplaced_row};
 pub use card::{FailurePicture, worst_failure};
 pub use combinations::combinations;
-pub use notes::{beyond_target, failure_link, restore_button};
+pub use notes::{SIMULATION, beyond_target, failure_link, restore_button};
 pub use outage::outage;
 pub use request::Revision;
 pub use scenarios::ScenarioTable;

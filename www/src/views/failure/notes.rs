@@ -4,10 +4,14 @@ use headroom::Status;
 use headroom::model::CheckKind;
 use yew::prelude::*;
 
+use crate::browser::page::focus_soon;
 use crate::kit::{note, sends};
 use crate::page::Page;
 use crate::report::Answered;
 use crate::state::{Action, Look};
+
+/// The id of the line that names the simulated failure.
+pub const SIMULATION: &str = "simulation";
 
 /// A link that simulates the failure of these hosts in the full view.
 pub fn failure_link(dispatch: &Callback<Action>, failed: &[u32], text: Html) -> Html {
@@ -26,6 +30,7 @@ pub fn failure_link(dispatch: &Callback<Action>, failed: &[u32], text: Html) -> 
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
             open.emit(());
+            focus_soon(SIMULATION.to_owned());
         }
     });
     html! { <a {href} {onclick}>{ text }</a> }
@@ -42,7 +47,7 @@ pub fn beyond_target() -> Html {
     html! { <span class="pill">{ "Beyond the target" }</span> }
 }
 
-/// The simulated failure, for a view that does not draw it.
+/// The simulated failure, for a card that does not draw it.
 pub fn simulated_note(page: Page<'_>) -> Html {
     let simulated = page.model.simulated.as_ref();
     let Some(fallout) = simulated.and_then(|simulated| simulated.fallout.as_ref()) else {

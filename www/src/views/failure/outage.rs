@@ -4,19 +4,16 @@ use headroom::model::CheckKind;
 use headroom::report::blocks::TextSection;
 use yew::prelude::*;
 
-use super::notes::{caveat, simulated_note};
+use super::notes::caveat;
 use super::request::use_reply;
 use crate::ask::failure::EstimateOutage;
 use crate::kit::how::About;
 use crate::kit::{Answer, Card, answer};
 use crate::page::Page;
-use crate::report::Estimate;
+use crate::report::{Answered, Estimate};
 
-/// The view of the outage times.
-pub fn outage(page: Page<'_>) -> Html {
-    let Some(answers) = page.model.answers() else {
-        return page.without_answers();
-    };
+/// The outage times.
+pub fn outage(page: Page<'_>, answers: &Answered) -> Html {
     let checks = [
         CheckKind::Ha,
         CheckKind::Capacity,
@@ -28,7 +25,6 @@ pub fn outage(page: Page<'_>) -> Html {
         <>
             { caveat(page, answers, &checks, "A VM that does not restart is down until its host is repaired.") }
             <OutageTimes />
-            { simulated_note(page) }
         </>
     }
 }

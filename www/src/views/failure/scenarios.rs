@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::notes::{beyond_target, failure_link};
 use super::request::{Revision, use_reply};
 use crate::ask::failure::ListFailures;
-use crate::browser::page::focus_soon;
 use crate::kit::how::About;
 use crate::kit::{icon, toned};
 use crate::report::{Finding, Scenario, Scenarios};
@@ -21,8 +20,6 @@ pub struct TableProps {
     pub revision: Revision,
     pub is_planned: bool,
     pub dispatch: Callback<Action>,
-    /// The element that takes the focus when a simulation replaces the table.
-    pub focus: AttrValue,
 }
 
 /// The worst failures within the target. Each links to its simulation.
@@ -36,19 +33,12 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
     let Some(scenarios) = &reply.value else {
         return reply.state();
     };
-    let simulate = {
-        let focus = props.focus.clone();
-        props.dispatch.reform(move |action| {
-            focus_soon(focus.to_string());
-            action
-        })
-    };
     let cell =
         |finding: &Finding| html! { <td><span>{ icon(finding.tone) }{ &finding.text }</span></td> };
     let row = |scenario: &Scenario| {
         html! {
             <tr>
-                <th scope="row">{ failure_link(&simulate, &scenario.hosts, html! { scenario.names.join(" + ") }) }</th>
+                <th scope="row">{ failure_link(&props.dispatch, &scenario.hosts, html! { scenario.names.join(" + ") }) }</th>
                 { cell(&scenario.fit) }
                 { cell(&scenario.scheduler) }
             </tr>

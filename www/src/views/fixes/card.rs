@@ -5,6 +5,7 @@ use std::rc::Rc;
 use headroom::CheckState;
 use headroom::assess::checks::SummaryStatus;
 use headroom::base::words::counted;
+use headroom::model::HostState;
 use yew::prelude::*;
 
 use super::change::{lines, script_buttons};
@@ -12,7 +13,7 @@ use super::search::use_fixes;
 use super::what_if::what_if;
 use crate::kit::how::About;
 use crate::kit::table::Applied;
-use crate::kit::{Card, sends};
+use crate::kit::{Card, note, sends};
 use crate::page::Page;
 use crate::plan::settles;
 use crate::report::Answered;
@@ -38,9 +39,22 @@ pub fn fixes(page: Page<'_>, answers: &Answered) -> Html {
         .filter(|_| summary.status.recovers());
     let outlook = outlook.map(|text| text.to_owned());
     html! {
-        <FixCard plan={About(plan.clone())} status={summary.status} {links} {outlook} dispatch={page.dispatch.clone()}>
-            { what_if(page, answers) }
+        <FixCard plan={About(plan.clone())} status={summary.status} {links} {outlook} recovery={recovery(page)} dispatch={page.dispatch.clone()}>
+            { what_if(page) }
         </FixCard>
+    }
+}
+
+/// Leads to the recovery steps if the inventory has hosts that are down.
+fn recovery(page: Page<'_>) -> Html {
+    let hosts = page.model.answered_plan().hosts.iter();
+    let offline = hosts.filter(|host| host.state == HostState::Offline);
+    match offline.map(|host| u64::from(host.count)).sum() {
+        0 => Html::default(),
+        number => note(
+            html! { <b>{ counted(number, "host is offline.", "hosts are offline.") }</b> },
+            page.link("down", html! { "Get the recovery steps" }),
+        ),
     }
 }
 
@@ -52,6 +66,8 @@ struct FixCardProps {
     links: Html,
     /// What a cluster that meets its target survives beyond it.
     outlook: Option<String>,
+    /// What comes before any fix.
+    recovery: Html,
     dispatch: Callback<Action>,
     /// The what-if controls.
     children: Html,
@@ -63,7 +79,8 @@ fn FixCard(props: &FixCardProps) -> Html {
     let is_empty = search.fixes.iter().all(|fixes| fixes.options.is_empty());
     let (title, subtitle) = heading(props.status, search.fixes.as_deref());
     html! {
-        <Card {title} {subtitle} id="fixes" class="fix-card">
+        <Card {title} {subtitle} id="fixes" class={classes!("fix-card", (!search.is_done).then_some("is-searching"))}>
+            { props.recovery.clone() }
             // Each result is a new element, so that nothing of the previous one shifts.
             <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
                 { for search.fixes.iter().map(|fixes| found(props, fixes)) }
@@ -108,7 +125,7 @@ fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
         if at == 0 && is_needed {
             expanded(props, remedy)
         } else {
-            collapsed(props, remedy)
+            alternative(remedy, &props.plan, &props.dispatch)
         }
     };
     let (optional, listed): (Vec<_>, Vec<_>) = fixes
@@ -129,7 +146,7 @@ fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
             if !optional.is_empty() {
                 <details class="fix-more">
                     <summary>{ "Optional improvements" }</summary>
-                    { for optional.iter().map(|remedy| collapsed(props, remedy)) }
+                    { for optional.iter().map(|remedy| alternative(remedy, &props.plan, &props.dispatch)) }
                 </details>
             }
             { for fixes.notes.iter().map(|note| html! { <p class="fix-note">{ note }</p> }) }
@@ -143,12 +160,13 @@ fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
     }
 }
 
-fn preview(props: &FixCardProps, remedy: &Remedy) -> Option<Callback<MouseEvent>> {
-    let (before, after) = (props.plan.0.clone(), remedy.plan.as_ref()?.0.clone());
-    Some(sends(
-        &props.dispatch,
-        Action::Apply(Applied { before, after }),
-    ))
+fn preview(
+    remedy: &Remedy,
+    today: &About,
+    dispatch: &Callback<Action>,
+) -> Option<Callback<MouseEvent>> {
+    let (before, after) = (today.0.clone(), remedy.plan.as_ref()?.0.clone());
+    Some(sends(dispatch, Action::Apply(Applied { before, after })))
 }
 
 fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
@@ -164,7 +182,7 @@ fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
             <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
             <div class="inline no-print">
                 if let Some(proposed) = &remedy.plan {
-                    <button type="button" class="primary" onclick={preview(props, remedy)}>{ "Preview this fix" }</button>
+                    <button type="button" class="primary" onclick={preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
                     { script_buttons(change, [&props.plan.0, &proposed.0], &props.dispatch) }
                 } else {
                     { props.links.clone() }
@@ -174,7 +192,8 @@ fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
     }
 }
 
-fn collapsed(props: &FixCardProps, remedy: &Remedy) -> Html {
+/// A fix in a few lines, with a button that previews it.
+pub fn alternative(remedy: &Remedy, today: &About, dispatch: &Callback<Action>) -> Html {
     let title = &remedy.change.title;
     html! {
         <div class="fix">
@@ -183,7 +202,7 @@ fn collapsed(props: &FixCardProps, remedy: &Remedy) -> Html {
                 { for remedy.remarks.iter().map(|remark| html! { <p class="caption">{ remark }</p> }) }
                 <p class="caption">{ "After this change: " }{ &remedy.result }</p>
             </div>
-            if let Some(onclick) = preview(props, remedy) {
+            if let Some(onclick) = preview(remedy, today, dispatch) {
                 <button type="button" class="plain" aria-label={format!("Preview: {title}")} {onclick}>{ "Preview" }</button>
             }
         </div>

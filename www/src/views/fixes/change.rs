@@ -14,6 +14,9 @@ use crate::report::change::{Change, Line};
 use crate::state::open::Refusal;
 use crate::state::{Action, Notice};
 
+/// What follows the confirmation that a script was copied.
+pub const SCRIPT_CAUTION: &str = "Read it and try its dry run first.";
+
 /// What the change consists of.
 pub fn lines(lines: &[Line]) -> Html {
     let line = |line: &Line| {
@@ -51,21 +54,27 @@ pub fn script_buttons(change: &Change, plans: [&Rc<Plan>; 2], dispatch: &Callbac
     scripts.iter().map(button).collect()
 }
 
-/// Copies a script, or saves it if the browser refuses that. Returns the message for the user.
+/// Hands over the script that a worker wrote. Returns the message for the user.
 async fn deliver(script: Option<Option<Exported>>) -> Notice {
-    const CAUTION: &str = "Read it and try its dry run first.";
     match script {
         None => Notice::refused(&Refusal::unanswered()),
         Some(None) => Notice::failure(
             "There is no script for this change. Enter the current host of every VM, or make the \
              listed changes manually.",
         ),
-        Some(Some(file)) if clipboard::copy(&file.text).await => {
-            Notice::note(format!("Copied the script. {CAUTION}"))
-        }
-        Some(Some(file)) if files::save(&file.name, &file.media_type, &file.text) => {
-            Notice::note(format!("Saved the script as {}. {CAUTION}", file.name))
-        }
-        Some(Some(_)) => Notice::failure("The browser could neither copy nor save the script."),
+        Some(Some(file)) => copy_or_save(&file, "script", SCRIPT_CAUTION).await,
+    }
+}
+
+/// Copies a file's text, or saves it if the browser refuses that. Returns the message for the user.
+pub async fn copy_or_save(file: &Exported, what: &str, caution: &str) -> Notice {
+    if clipboard::copy(&file.text).await {
+        Notice::note(format!("Copied the {what}. {caution}"))
+    } else if files::save(&file.name, &file.media_type, &file.text) {
+        Notice::note(format!("Saved the {what} as {}. {caution}", file.name))
+    } else {
+        Notice::failure(format!(
+            "The browser could neither copy nor save the {what}."
+        ))
     }
 }

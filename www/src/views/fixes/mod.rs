@@ -3,7 +3,7 @@
 //! | Module | Content |
 //! |---|---|
 //! | [`card`] | The overview's card of fixes |
-//! | [`what_if`] | Controls that propose more hosts, more VMs or another link speed |
+//! | [`what_if`] | Controls that propose more hosts or another link speed |
 //! | [`preview`], [`banner`] | The view of a proposal, and its banner on other views |
 //! | [`sides`] | Today's status beside the status after the change |
 //! | [`next_step`] | The proposal or the best fix, for reports |
@@ -19,7 +19,8 @@ mod sides;
 mod what_if;
 
 pub use banner::proposal_banner;
-pub use card::fixes;
+pub use card::{alternative, fixes};
+pub use change::{SCRIPT_CAUTION, copy_or_save, lines, script_buttons};
 pub use next_step::next_step;
 pub use preview::{changed_vms, failure_after, preview};
 pub use sides::{check_list, comparison};

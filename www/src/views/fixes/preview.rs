@@ -44,7 +44,7 @@ pub fn preview(page: Page<'_>) -> Html {
     html! {
         <>
             if is_what_if {
-                <section class="card what-if-bar no-print" aria-label="What if">{ what_if(page, answers) }</section>
+                <section class="card what-if-bar no-print" aria-label="What if">{ what_if(page) }</section>
             }
             { body }
             { for preview.map(changed_vms) }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ask::fixes::FindFixes;
-use crate::kit::{FAILURE, use_request};
+use crate::kit::{FAILURE, use_progressive_request};
 use crate::report::fixes::Fixes;
 
 /// The state of a search.
@@ -33,7 +33,7 @@ impl Search {
 /// never returned.
 #[hook]
 pub fn use_fixes() -> Search {
-    let request = use_request(FindFixes);
+    let request = use_progressive_request(FindFixes);
     Search {
         fixes: request.value.filter(|_| !request.is_stale),
         is_done: !request.is_working,

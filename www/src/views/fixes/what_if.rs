@@ -1,9 +1,9 @@
-//! What-if controls for hosts, VMs and link speed. They propose a change and open its preview.
+//! What-if controls for hosts and link speed. They propose a change and open its preview.
 
 use std::rc::Rc;
 
-use headroom::advice::change::{with_hosts, with_vms};
-use headroom::model::{HostGroup, HostState, Plan, ProbeVm, fresh_name};
+use headroom::advice::change::with_hosts;
+use headroom::model::{HostGroup, HostState, Plan};
 use headroom::units::BitRate;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -12,7 +12,6 @@ use crate::browser::page::focus_soon;
 use crate::kit::table::Applied;
 use crate::kit::{Segment, segmented};
 use crate::page::Page;
-use crate::report::Answered;
 use crate::state::{Action, Edit, Field, ProposalAction};
 
 /// The address of the preview with these controls.
@@ -21,13 +20,11 @@ pub const WHAT_IF_ROUTE: &str = "preview/what-if";
 const SPEEDS: [u32; 4] = [1, 10, 25, 100];
 const LINK_SPEED: Field = Field::Setting("network.linkGigabitsPerSecond");
 const MAX_HOSTS: u32 = 100;
-const MAX_VMS: u32 = 10_000;
 
 /// The values of the controls.
 #[derive(Clone, Copy)]
 struct Trial {
     hosts: u32,
-    vms: u32,
     /// `None`: today's link speed.
     gigabits: Option<u32>,
 }
@@ -35,22 +32,15 @@ struct Trial {
 impl Trial {
     /// What a proposed plan adds to today's.
     fn between(today: &Plan, proposed: &Plan) -> Trial {
-        let added = |count: fn(&Plan) -> u64| {
-            u32::try_from(count(proposed).saturating_sub(count(today))).unwrap_or(u32::MAX)
-        };
+        let added = proposed.host_count().saturating_sub(today.host_count());
         Trial {
-            hosts: added(Plan::host_count).min(MAX_HOSTS),
-            vms: added(Plan::vm_count).min(MAX_VMS),
+            hosts: added.min(MAX_HOSTS.into()) as u32,
             gigabits: speed_of(proposed),
         }
     }
 
-    fn applied_to(self, today: &Plan, size: ProbeVm) -> Plan {
-        let mut plan = with_vms(today, size, self.vms);
-        if let Some(added) = plan.vms.get_mut(today.vms.len()) {
-            let taken = today.vms.iter().map(|vm| (vm.name.as_str(), vm.count));
-            added.name = fresh_name(taken, "new-vm1", added.count);
-        }
+    fn applied_to(self, today: &Plan) -> Plan {
+        let mut plan = today.clone();
         if let Some(like) = last_host(today) {
             plan = with_hosts(&plan, like, self.hosts);
         }
@@ -78,15 +68,15 @@ fn last_host(plan: &Plan) -> Option<&HostGroup> {
 }
 
 /// The controls.
-pub fn what_if(page: Page<'_>, answers: &Answered) -> Html {
-    let (today, size) = (page.model.answered_plan(), answers.size);
+pub fn what_if(page: Page<'_>) -> Html {
+    let today = page.model.answered_plan();
     let proposed = page.model.proposal().map_or(today, |one| &one.plan);
     let trial = Trial::between(today, proposed);
     let propose = {
         let (before, dispatch) = (today.clone(), page.dispatch.clone());
         let look = page.model.look.with_view(WHAT_IF_ROUTE);
         Callback::from(move |trial: Trial| {
-            let (before, after) = (before.clone(), Rc::new(trial.applied_to(&before, size)));
+            let (before, after) = (before.clone(), Rc::new(trial.applied_to(&before)));
             let change = Applied { before, after };
             dispatch.emit(Action::Proposal(ProposalAction::Try(change)));
             dispatch.emit(Action::Look(look.clone()));
@@ -106,12 +96,11 @@ pub fn what_if(page: Page<'_>, answers: &Answered) -> Html {
                 <Stepper id="what-if-hosts" label={format!("More hosts like {}", today.short_host_name(&like.name))}
                     value={trial.hosts} most={MAX_HOSTS} onchange={propose.reform(move |hosts| Trial { hosts, ..trial })} />
             }
-            <Stepper id="what-if-vms" label={format!("More VMs of {}", size.memory)}
-                value={trial.vms} most={MAX_VMS} onchange={propose.reform(move |vms| Trial { vms, ..trial })} />
             <div>
                 <span aria-hidden="true">{ "Link speed (Gbit/s)" }</span>
                 { segmented("Link speed (Gbit/s)", SPEEDS.map(speed)) }
             </div>
+            <p class="sim-actions">{ page.link("add", html! { "Add VMs" }) }{ page.link("size", html! { "Size new hosts" }) }</p>
         </div>
     }
 }
@@ -128,14 +117,16 @@ struct StepperProps {
 /// A whole number that can be typed or stepped.
 #[component]
 fn Stepper(props: &StepperProps) -> Html {
-    let invalid = use_state(|| None::<String>);
+    // The text that is being typed, and whether it was refused. Without it, any rendering would reset the field.
+    let draft = use_state(|| None::<(String, bool)>);
+    let is_invalid = draft.as_ref().is_some_and(|(_, is_refused)| *is_refused);
     let (id, most) = (props.id, props.most);
     let button = |sign: &'static str, name: &str, value: Option<u32>| {
         let own = format!("{id}-{name}");
         let onclick = value.map(|value| {
-            let (invalid, own) = (invalid.setter(), own.clone());
+            let (draft, own) = (draft.setter(), own.clone());
             props.onchange.reform(move |_: MouseEvent| {
-                invalid.set(None);
+                draft.set(None);
                 // The first step opens the preview, which has its own copy of this button.
                 focus_soon(own.clone());
                 value
@@ -146,24 +137,33 @@ fn Stepper(props: &StepperProps) -> Html {
         }
     };
     let onchange = {
-        let (invalid, onchange) = (invalid.setter(), props.onchange.clone());
+        let (draft, onchange) = (draft.setter(), props.onchange.clone());
         Callback::from(move |event: Event| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
             let number = text.trim().parse().ok().filter(|number| *number <= most);
-            invalid.set(number.is_none().then_some(text));
+            draft.set(number.is_none().then_some((text, true)));
             number.into_iter().for_each(|number| onchange.emit(number));
         })
     };
-    let text = (*invalid)
-        .clone()
-        .unwrap_or_else(|| props.value.to_string());
+    let oninput = {
+        let draft = draft.setter();
+        Callback::from(move |event: InputEvent| {
+            draft.set(Some((
+                event.target_unchecked_into::<HtmlInputElement>().value(),
+                false,
+            )));
+        })
+    };
+    let text = draft
+        .as_ref()
+        .map_or_else(|| props.value.to_string(), |(text, _)| text.clone());
     html! {
         <div>
             <label for={id}>{ &props.label }</label>
             { button("−", "Fewer", props.value.checked_sub(1)) }
-            <input {id} inputmode="numeric" value={text} aria-invalid={invalid.is_some().to_string()} {onchange} />
+            <input {id} inputmode="numeric" value={text} aria-invalid={is_invalid.to_string()} {oninput} {onchange} />
             { button("+", "More", (props.value < most).then(|| props.value + 1)) }
-            if invalid.is_some() {
+            if is_invalid {
                 <p class="error" role="alert">{ format!("Enter a whole number from 0 to {}.", headroom::units::count(most.into())) }</p>
             }
         </div>

@@ -1,4 +1,4 @@
-//! The inputs of the Growth view: two VM sizes and the monthly growth.
+//! The inputs of the headroom and the forecast: two VM sizes and the monthly growth.
 
 use headroom::base::form_text::{Holder, doubt_about_memory};
 use headroom::model::{Plan, ProbeVm};
@@ -33,8 +33,8 @@ impl Input {
     /// The element id, the visible label and the accessible name.
     fn names(self) -> (&'static str, &'static str, &'static str) {
         match self {
-            Input::Memory => ("growth-memory", "Memory", "VM to add: memory"),
-            Input::Vcpus => ("growth-vcpus", "vCPUs", "VM to add: vCPUs"),
+            Input::Memory => ("growth-memory", "Memory", "VM size: memory"),
+            Input::Vcpus => ("growth-vcpus", "vCPUs", "VM size: vCPUs"),
             Input::SecondMemory => ("growth-second-memory", "Memory", "Second size: memory"),
             Input::SecondVcpus => ("growth-second-vcpus", "vCPUs", "Second size: vCPUs"),
             Input::Growth => (
@@ -78,8 +78,21 @@ impl Values {
     }
 }
 
-/// The form. `default_size` applies if the plan specifies no VM size.
-pub fn form(plan: &Plan, default_size: ProbeVm, dispatch: &Callback<Action>) -> Html {
+/// The inputs of one card.
+#[derive(Clone, Copy)]
+pub enum Group {
+    Size,
+    Growth,
+    SecondSize,
+}
+
+/// A group of inputs. `default_size` applies if the plan specifies no VM size.
+pub fn fields(
+    group: Group,
+    plan: &Plan,
+    default_size: ProbeVm,
+    dispatch: &Callback<Action>,
+) -> Html {
     let values = Values {
         size: plan.probe.unwrap_or(default_size),
         second: plan.second_probe,
@@ -99,24 +112,40 @@ pub fn form(plan: &Plan, default_size: ProbeVm, dispatch: &Callback<Action>) -> 
             </p>
         }
     };
+    let (legend, first, second, origin) = match group {
+        Group::Size => (
+            "VM size",
+            Input::Memory,
+            field(Input::Vcpus),
+            origin(
+                plan.probe.is_some(),
+                "the most frequent size",
+                Edit::SetProbe(None),
+            ),
+        ),
+        Group::Growth => (
+            "Monthly growth",
+            Input::Growth,
+            slider(values, dispatch),
+            origin(
+                values.growth.is_some(),
+                "no forecast",
+                Edit::SetGrowth(None),
+            ),
+        ),
+        Group::SecondSize => (
+            "Second size",
+            Input::SecondMemory,
+            field(Input::SecondVcpus),
+            origin(
+                values.second.is_some(),
+                "the next most frequent size",
+                Edit::SetSecondProbe(None),
+            ),
+        ),
+    };
     html! {
-        <form class="card growth-inputs" aria-label="Growth assumptions" onsubmit={|event: SubmitEvent| event.prevent_default()}>
-            <fieldset>
-                <legend class="label">{ "VM to add" }</legend>
-                { field(Input::Memory) }{ field(Input::Vcpus) }
-                { origin(plan.probe.is_some(), "the most frequent size", Edit::SetProbe(None)) }
-            </fieldset>
-            <fieldset>
-                <legend class="label">{ "Monthly growth" }</legend>
-                { field(Input::Growth) }{ slider(values, dispatch) }
-                { origin(values.growth.is_some(), "no forecast", Edit::SetGrowth(None)) }
-            </fieldset>
-            <fieldset>
-                <legend class="label">{ "Second size, for a mix of VMs" }</legend>
-                { field(Input::SecondMemory) }{ field(Input::SecondVcpus) }
-                { origin(values.second.is_some(), "the next most frequent size", Edit::SetSecondProbe(None)) }
-            </fieldset>
-        </form>
+        <fieldset class="growth-inputs"><legend class="label">{ legend }</legend>{ field(first) }{ second }{ origin }</fieldset>
     }
 }
 

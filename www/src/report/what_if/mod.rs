@@ -1,0 +1,13 @@
+//! View data for the core's what-if.
+//!
+//! | Module | Content |
+//! |---|---|
+//! | [`addition`] | Whether new VMs fit, and on which hosts |
+//! | [`departure`] | The steps after hosts fail, or to drain or retire them |
+//! | [`locations`] | Where the VMs of failed hosts are |
+//! | [`parts`] | The headline, the steps and the chart of both answers |
+
+pub mod addition;
+pub mod departure;
+pub mod locations;
+pub mod parts;

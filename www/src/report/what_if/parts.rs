@@ -1,0 +1,133 @@
+//! The headline, the numbered steps and the memory chart of a what-if.
+
+use headroom::advice::moves::{Move, MoveMethod};
+use headroom::assess::Answers;
+use headroom::base::Status;
+use headroom::base::words::list;
+use headroom::cluster::{Cluster, VmIndex};
+use headroom::report::migration::rounded_time;
+use headroom::report::what_if::conditions;
+use headroom::report::words::unit_name;
+use headroom::what_if::WhatIf;
+use serde::{Deserialize, Serialize};
+
+use crate::report::change::Line;
+use crate::report::load::{Arrival, Changes, LoadChart, Loads};
+
+/// The most hosts in the chart.
+const MAX_BARS: usize = 12;
+
+/// The answer in one line, and its reason.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Headline {
+    pub tone: Status,
+    /// The first words, which have the color of the tone.
+    pub lead: String,
+    pub rest: String,
+    pub reason: String,
+}
+
+impl Headline {
+    pub(super) fn new(tone: Status, lead: &str, rest: &str, reason: &str) -> Headline {
+        Headline {
+            tone,
+            lead: lead.to_owned(),
+            rest: rest.to_owned(),
+            reason: reason.to_owned(),
+        }
+    }
+}
+
+/// Something that the administrator does.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct Instruction {
+    pub title: String,
+    /// What to know before doing it.
+    pub note: String,
+    /// The hosts or VMs that it concerns.
+    pub lines: Vec<Line>,
+    /// The estimated duration.
+    pub time: Option<String>,
+}
+
+impl Instruction {
+    pub(super) fn new(title: String, note: &str) -> Instruction {
+        Instruction {
+            title,
+            note: note.to_owned(),
+            ..Instruction::default()
+        }
+    }
+
+    pub(super) fn from_move(cluster: &Cluster, step: &Move) -> Instruction {
+        let vm = unit_name(cluster, step.unit);
+        let [from, to] = [step.from, step.to].map(|host| cluster.host_label(host));
+        let downtime = step.time.downtime.map_or_else(
+            || "The downtime is unknown.".to_owned(),
+            |time| format!("The downtime is about {}.", rounded_time(time)),
+        );
+        let (title, note) = match step.time.way {
+            MoveMethod::Start => (
+                format!("Start {vm} on {to}"),
+                format!(
+                    "First make sure that {from} is powered off or fenced, and that HA has not started the VM."
+                ),
+            ),
+            MoveMethod::Live => (format!("Live migrate {vm} from {from} to {to}"), downtime),
+            MoveMethod::Quick => (
+                format!("Suspend {vm} on {from} and resume on {to}"),
+                downtime,
+            ),
+            MoveMethod::Restart | MoveMethod::Unknown => (
+                format!("Shut down {vm} on {from} and start on {to}"),
+                downtime,
+            ),
+        };
+        Instruction {
+            time: step.time.total.map(rounded_time),
+            ..Instruction::new(title, &note)
+        }
+    }
+}
+
+/// The moves and starts of a what-if, in their order.
+pub(super) fn moves(result: &WhatIf) -> Vec<Instruction> {
+    let Some(steps) = &result.steps else {
+        return Vec::new();
+    };
+    let moves = steps.moves.steps.iter();
+    moves
+        .map(|step| Instruction::from_move(&steps.answers.cluster, step))
+        .collect()
+}
+
+/// What the changes require, as a clause that follows "if you".
+pub(super) fn requirements(result: &WhatIf) -> Option<String> {
+    Some(list(conditions(result), usize::MAX)).filter(|all| !all.is_empty())
+}
+
+/// The note for a result that does not start from the real placement.
+pub(super) fn assumption(result: &WhatIf) -> Option<String> {
+    let text = "This assumes that VMs are spread evenly. Enter or import the host of each VM before you follow these steps.";
+    (!result.is_placement_known()).then(|| text.to_owned())
+}
+
+/// The memory of each host, with some VMs highlighted.
+pub(super) fn chart(
+    answers: &Answers,
+    highlighted: impl Iterator<Item = VmIndex>,
+    arrival: Arrival,
+) -> LoadChart {
+    let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
+    let moves = highlighted
+        .filter_map(|vm| Some((vm, placement.host_of(cluster.vms.get(vm.position())?.unit?))));
+    let changes = Changes {
+        moves: moves.collect(),
+        arrival,
+        ..Changes::default()
+    };
+    let loads = Loads::after(cluster, placement, changes);
+    let mut chart = loads.chart(loads.scale());
+    chart.keep_most_relevant(MAX_BARS);
+    chart
+}

@@ -1,0 +1,219 @@
+//! The view “A host is down”, which also drains or retires hosts.
+
+use headroom::base::words::counted;
+use headroom::format::export::commands::ending;
+use headroom::model::CheckKind;
+use headroom::{Check, Summary};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::host_choice::{self, Host};
+use super::parts::{headline, memory, outcome, steps};
+use crate::ask::texts::Exported;
+use crate::ask::what_if::RemoveHosts;
+use crate::kit::{
+    Card, Folded, Icon, check_state, empty_state, facts, sends, status_pill, use_request,
+};
+use crate::page::{Opened, Page};
+use crate::report::what_if::departure::{Departure, Event};
+use crate::report::what_if::locations::Location;
+use crate::state::Action;
+use crate::views::fixes::{SCRIPT_CAUTION, copy_or_save, lines};
+
+/// The number of VMs whose location is shown at first.
+const FIRST_LOCATIONS: usize = 8;
+
+/// The view.
+pub fn view(page: Page<'_>) -> Html {
+    if page.model.answers().is_none() {
+        return page.without_answers();
+    }
+    let plan = page.model.answered_plan();
+    let (hosts, choice) = (
+        host_choice::hosts(plan),
+        host_choice::from_look(&page.model.look),
+    );
+    let onchange = page
+        .dispatch
+        .reform(|choice| Action::Look(host_choice::to_look(choice)));
+    let controls = host_choice::controls(&choice, &hosts, &onchange);
+    let request = host_choice::with_offline(choice.clone(), &hosts);
+    let oncorrect = onchange.reform(move |(vm, host): (u32, Option<u32>)| {
+        let mut choice = choice.clone();
+        choice.corrections.retain(|(other, _)| *other != vm);
+        choice.corrections.push((vm, host));
+        choice
+    });
+    let hint = "You get the steps in order, their commands, and the risk of another failure.";
+    html! {
+        <>
+            { controls }
+            if request.hosts.is_empty() {
+                { empty_state(Icon::Servers, "Select a host", hint, Html::default()) }
+            } else {
+                <Answer {request} {hosts} {oncorrect} extension={ending(plan.platform)} dispatch={page.dispatch} open={page.open} />
+            }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct AnswerProps {
+    request: RemoveHosts,
+    hosts: Vec<Host>,
+    /// Receives a VM and the host on which it really runs.
+    oncorrect: Callback<(u32, Option<u32>)>,
+    /// The file name extension of the platform's scripts.
+    extension: &'static str,
+    dispatch: Callback<Action>,
+    open: Callback<Opened>,
+}
+
+#[component]
+fn Answer(props: &AnswerProps) -> Html {
+    let request = use_request(props.request.clone());
+    let shown = use_state(|| FIRST_LOCATIONS);
+    outcome(&request, |result: &Departure| {
+        let has_steps = !result.steps.is_empty();
+        let title = if result.event == Event::Fail {
+            "Do this now"
+        } else {
+            "Steps"
+        };
+        let instructions = html! {
+            <>
+                { steps(&result.cautions, &result.steps) }
+                <fieldset class="row-buttons no-print" disabled={request.is_stale}>{ buttons(props, result) }</fieldset>
+            </>
+        };
+        let chart_title = if has_steps {
+            "Memory after these steps"
+        } else {
+            "Memory on the remaining hosts"
+        };
+        html! {
+            <>
+                <section id="answer" class="card">{ headline(&result.headline) }if !has_steps { { instructions.clone() } }</section>
+                <div class="host-down">
+                    <div class="stack">
+                        if has_steps { <Card {title} class="is-answer">{ instructions }</Card> }
+                        { for result.chart.iter().map(|chart| memory(chart_title, chart)) }
+                    </div>
+                    <div class="stack">
+                        if !result.locations.is_empty() { { locations(props, result, &shown) } }
+                        { for result.risks.iter().map(|(title, summary)| risk(title, summary)) }
+                        if !result.low_priority.is_empty() {
+                            <Folded title="If you must free memory"
+                                subtitle={counted(result.low_priority.len() as u64, "running VM has low priority.", "running VMs have low priority.")}>
+                                { lines(&result.low_priority) }
+                            </Folded>
+                        }
+                    </div>
+                </div>
+            </>
+        }
+    })
+}
+
+fn buttons(props: &AnswerProps, result: &Departure) -> Html {
+    let copy = |text: String, extension: &str, what: &'static str, caution: &'static str| {
+        let file = Exported {
+            name: format!("steps.{extension}"),
+            media_type: "text/plain;charset=utf-8".to_owned(),
+            text,
+        };
+        let dispatch = props.dispatch.clone();
+        Callback::from(move |_: MouseEvent| {
+            let (file, dispatch) = (file.clone(), dispatch.clone());
+            spawn_local(async move {
+                dispatch.emit(Action::Notify(copy_or_save(&file, what, caution).await))
+            });
+        })
+    };
+    html! {
+        <>
+            if let Some(script) = &result.script {
+                <button type="button" class="primary" onclick={copy(script.clone(), props.extension, "script", SCRIPT_CAUTION)}>{ "Copy commands" }</button>
+            }
+            <button type="button" onclick={copy(result.ticket(), "txt", "text", "")}>{ "Copy as text for a ticket" }</button>
+            <button type="button" onclick={sends(&props.open, Opened::Share)}>{ "Get a link" }</button>
+        </>
+    }
+}
+
+/// The affected VMs, each with a menu that corrects its location.
+fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usize>) -> Html {
+    let row = |location: &Location| {
+        let vm = location.vm;
+        let onchange = props.oncorrect.reform(move |event: web_sys::Event| {
+            (
+                vm,
+                event
+                    .target_unchecked_into::<HtmlSelectElement>()
+                    .value()
+                    .parse()
+                    .ok(),
+            )
+        });
+        let running = props
+            .hosts
+            .iter()
+            .filter(|host| !props.request.hosts.contains(&host.number));
+        // An option that the user has chosen ignores its attribute, so a changed one is replaced.
+        let option = |host: Option<u32>, text: String| {
+            let (value, selected) = (
+                host.map(|host| host.to_string()).unwrap_or_default(),
+                host == location.host,
+            );
+            html! { <option key={format!("{value} {selected}")} value={value.clone()} {selected}>{ text }</option> }
+        };
+        let options = running.map(|host| option(Some(host.number), format!("On {}", host.label)));
+        html! {
+            <li key={vm}>
+                <span><b>{ &location.name }</b>{ " " }<small>{ &location.detail }</small></span>
+                <select class={location.host.is_none().then_some("broken")} aria-label={format!("Location of {}", location.name)}
+                    disabled={!result.is_placement_known} {onchange}>
+                    { for [option(None, "Down".to_owned())].into_iter().chain(options) }
+                </select>
+            </li>
+        }
+    };
+    let hidden = result.locations.len().saturating_sub(**shown) as u64;
+    let show_more = {
+        let shown = shown.clone();
+        Callback::from(move |_: MouseEvent| shown.set(*shown * 4))
+    };
+    let subtitle = if result.is_placement_known {
+        "This is a prediction. Correct it before you follow any step."
+    } else {
+        "This is a prediction for an even spread of the VMs."
+    };
+    html! {
+        <Card title="Where are the VMs now?" {subtitle}>
+            <ul class="vm-locations">{ for result.locations.iter().take(**shown).map(row) }</ul>
+            if hidden > 0 {
+                <div class="row-buttons">
+                    <button type="button" onclick={show_more}>{ "Show more" }</button>
+                    <small>{ counted(hidden, "VM is not shown.", "VMs are not shown.") }</small>
+                </div>
+            }
+        </Card>
+    }
+}
+
+fn risk(title: &str, summary: &Summary) -> Html {
+    let is_shown =
+        |check: &&Check| check.kind <= CheckKind::Storage || !check.state.is_acceptable();
+    let checks = summary.checks.iter().filter(is_shown);
+    let status = html! { <small>{ "After the steps " }{ status_pill(summary) }</small> };
+    html! {
+        <Card title={title.to_owned()} actions={status} class="next-failure">
+            <p class="soft">
+                { &summary.headline }
+                if !summary.status.recovers() { { " Do not patch or restart another host." } }
+            </p>
+            { facts(checks.map(|check| (check.label().to_owned(), check_state(check)))) }
+        </Card>
+    }
+}

@@ -1,0 +1,75 @@
+//! Draws the headline, the numbered steps and the memory chart of a what-if.
+
+use headroom::base::words::counted;
+use yew::prelude::*;
+
+use crate::kit::{Card, Requested, note};
+use crate::report::LoadChart;
+use crate::report::change::Line;
+use crate::report::what_if::parts::{Headline, Instruction};
+use crate::views::failure::{load_chart, load_legend};
+
+/// A result, its progress or its error. An outdated result is dimmed.
+pub fn outcome<T>(request: &Requested<Result<T, String>>, draw: impl FnOnce(&T) -> Html) -> Html {
+    let content = match request.value.as_deref() {
+        None => {
+            return html! { <div key="awaited" class={classes!("card", "what-if-result", request.classes())}>{ request.state() }</div> };
+        }
+        Some(Ok(result)) => draw(result),
+        Some(Err(message)) => html! { <p class="card error" role="alert">{ message }</p> },
+    };
+    html! {
+        <div key="result" class="what-if-result with-progress">
+            <div class={classes!("stack", request.is_stale.then_some("is-stale"))}>{ content }</div>
+            { request.state() }
+        </div>
+    }
+}
+
+/// The answer and its reason.
+pub fn headline(headline: &Headline) -> Html {
+    html! {
+        <div class="what-if-headline" aria-live="polite">
+            <h2 class="big"><b class={headline.tone.key()}>{ &headline.lead }</b>{ " " }{ &headline.rest }</h2>
+            <p class="soft">{ &headline.reason }</p>
+        </div>
+    }
+}
+
+/// The cautions, followed by the numbered steps.
+pub fn steps(cautions: &[String], steps: &[Instruction]) -> Html {
+    let line =
+        |line: &Line| html! { <div><dt>{ &line.subject }</dt><dd>{ &line.detail }</dd></div> };
+    let step = |step: &Instruction| {
+        html! {
+            <li>
+                <div>
+                    <b>{ &step.title }</b>
+                    if !step.note.is_empty() { <small>{ &step.note }</small> }
+                    if !step.lines.is_empty() { <dl>{ for step.lines.iter().map(line) }</dl> }
+                </div>
+                <span class="soft">{ for step.time.iter() }</span>
+            </li>
+        }
+    };
+    html! {
+        <>
+            { for cautions.iter().map(|text| note(html! { text }, Html::default())) }
+            if !steps.is_empty() {
+                <ol class="instructions" aria-label="Steps">{ for steps.iter().map(step) }</ol>
+            }
+        </>
+    }
+}
+
+/// The memory of each host.
+pub fn memory(title: &'static str, chart: &LoadChart) -> Html {
+    let omitted = match chart.omitted {
+        0 => String::new(),
+        number => format!(
+            "{} not shown.",
+            counted(number as u64, "more host is", "more hosts are")
+        ),
+    };
+    html! { <Card {title}>{ load_chart(chart, &[]) }{ load_legend(chart, &omitted) }</Card> }
+}
