@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { launchBrowser, openPage, openView, servePage } from './harness.mjs';
+import { includeAppendices } from './paper.mjs';
 
 test('a chart is read with the keyboard, a pointer and a finger, and nothing moves', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t, { hasTouch: true }), await servePage(t));
@@ -39,6 +40,7 @@ test('a chart is read with the keyboard, a pointer and a finger, and nothing mov
 test('every chart has something to read, and says it in one place', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openView(page, 'report');
+  await includeAppendices(page);
   await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
   const charts = page.getByRole('application').filter({ has: page.locator('[data-row]') });
   const count = await charts.count();

@@ -12,8 +12,7 @@ test('at 200 % nothing is cut off, and what has the focus is in sight', async (t
   // What is left of a window of 1440 × 900.
   const options = { viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 };
   const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
-  // The full report repeats the other views.
-  for (const title of Object.keys(ROUTES).filter((key) => key !== 'report')) {
+  for (const title of Object.keys(ROUTES)) {
     await openView(page, title);
     await settled(page);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);

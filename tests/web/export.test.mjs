@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { inflateSync } from 'node:zlib';
-import { getDocumentProxy } from 'unpdf';
 import { accessibilityProblems, chooseFromMenu, launchBrowser, openPage, openView, servePage, settled, viewOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
+import { includeAppendices, inOneLine, pdfPages } from './paper.mjs';
 import { rvtools } from './workbook.mjs';
 
 async function openFile(page, plan) {
@@ -118,25 +118,17 @@ test('a shared plan is compared with the own one', async (t) => {
 });
 
 /** A report as a PDF, on A4: its pages as texts, and their sizes. */
-async function printed(page, report) {
+async function printed(page, report, prepare) {
   await openView(page, report);
+  await prepare?.(page);
   await page.getByRole('button', { name: 'Print or save as PDF' }).waitFor();
   // Everything is worked out before anybody prints it.
   await settled(page);
   await page.evaluate(() => { globalThis.isPrinted = false; globalThis.print = () => { globalThis.isPrinted = true; }; });
   await page.getByRole('button', { name: 'Print or save as PDF' }).click();
   await page.waitForFunction(() => globalThis.isPrinted);
-  const pdf = await getDocumentProxy(new Uint8Array(await page.pdf({ format: 'A4' })));
-  const numbers = Array.from({ length: pdf.numPages }, (_, at) => at + 1);
-  return Promise.all(numbers.map(async (number) => {
-    const sheet = await pdf.getPage(number);
-    const { items } = await sheet.getTextContent();
-    return { size: sheet.view.slice(2).map(Math.round), text: items.map(({ str, hasEOL }) => str + (hasEOL ? '\n' : '')).join('') };
-  }));
+  return pdfPages(page);
 }
-
-/** What is to be read on paper, without the places where lines break. */
-const inOneLine = (pages) => pages.map(({ text }) => text).join('\n').replace(/\s+/g, ' ');
 
 /** What is to be pressed or filled in, on paper. */
 async function controlsOnPaper(page) {
@@ -155,7 +147,7 @@ async function tablesWiderThanPaper(page) {
   );
 }
 
-test('the summary has one page, and the full report has every result and no controls', async (t) => {
+test('the summary has one page, the details at most four, and the appendices every result and no controls', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const summary = await printed(page, 'short');
   assert.equal(summary.length, 1);
@@ -166,12 +158,17 @@ test('the summary has one page, and the full report has every result and no cont
   assert.deepEqual(await controlsOnPaper(page), []);
   await page.emulateMedia({ media: null });
 
-  const pages = await printed(page, 'report');
+  const detailed = await printed(page, 'report');
+  assert.ok(detailed.length <= 4, `${detailed.length} pages`);
+  assert.match(inOneLine(detailed), /Worst failure .* Findings .* Patching takes about /);
+  assert.doesNotMatch(inOneLine(detailed), /Appendix|Calculating/);
+
+  const pages = await printed(page, 'report', includeAppendices);
   assert.ok(pages.length >= 4 && pages.length <= 24, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
-  for (const heading of ['Simulate', 'All combinations', 'Outage time', 'Growth', 'Storage', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed', 'Moves']) {
-    assert.ok(text.includes(`› ${heading}`), heading);
+  for (const heading of ['Simulate', 'All combinations', 'Outage time', 'Growth', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed']) {
+    assert.ok(text.includes(`Appendix: ${heading}`), heading);
   }
   const figures = [
     /^Example: 120 virtual servers on 12 hosts .* Safe Any 1 of 12 hosts can fail/,
@@ -201,7 +198,7 @@ test('a large plan is printed whole', async (t) => {
   await page.locator('input[type=file]').setInputFiles([{ name: 'export.xlsx', mimeType: 'application/octet-stream', buffer }]);
   await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click();
   await page.getByText(/Opened “export.xlsx”/).waitFor();
-  const pages = await printed(page, 'report');
+  const pages = await printed(page, 'report', includeAppendices);
   assert.ok(pages.length >= 10, `${pages.length} pages`);
   const text = inOneLine(pages);
   const names = await page.getByRole('table', { name: /^All VMs/ }).locator('tbody th').allTextContents();

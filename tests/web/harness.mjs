@@ -211,16 +211,11 @@ export const ROUTES = {
   down: ['Failover', 'A host is down'],
   add: ['Failover', 'Add VMs'],
   size: ['Failover', 'Size new hosts'],
-  checks: ['Failover', 'Checks', 'All checks'],
-  storage: ['Failover', 'Checks', 'Storage'],
-  readiness: ['Failover', 'Checks', 'Readiness'],
-  rules: ['Failover', 'Checks', 'Vendor rules'],
+  checks: ['Failover', 'Checks'],
   calculator: ['Migration', 'Calculator'],
   migration: ['Migration', 'All VMs'],
   maintenance: ['Migration', 'Patch window'],
-  calibrate: ['Migration', 'Calibrate from logs'],
   placement: ['Placement', 'Current and proposed'],
-  moves: ['Placement', 'Moves'],
   affinity: ['Placement', 'Affinity rules'],
   plan: ['Inventory', 'Hosts'],
   'plan/vms': ['Inventory', 'VMs'],
@@ -230,7 +225,6 @@ export const ROUTES = {
   'plan/notes': ['Inventory', 'Import notes'],
   preview: [],
   short: [],
-  report: [],
   compare: [],
   clusters: [],
   start: [],
@@ -239,6 +233,12 @@ export const ROUTES = {
 
 /** The view that contains each former one. */
 export const MERGED = {
+  storage: 'plan/storage',
+  readiness: 'checks',
+  rules: 'checks',
+  calibrate: 'migration',
+  moves: 'placement',
+  report: 'short',
   failures: 'hosts',
   outage: 'hosts',
   growth: 'add',
@@ -253,7 +253,10 @@ export async function openView(page, key) {
     const at = parts.findIndex((part) => part.startsWith('/'));
     const failed = parts.filter((part) => part.startsWith('failed='));
     const before = (at < 0 ? parts : parts.slice(0, at)).filter((part) => !failed.includes(part));
+    const previous = location.hash;
     location.hash = [...before, `/${key}`, ...failed].join('&');
+    // A merged key may belong to the view that is already shown.
+    return location.hash === previous || new Promise((done) => { addEventListener('hashchange', () => setTimeout(done), { once: true }); });
   }, key);
   await viewOf(page, key).waitFor({ state: 'attached' });
 }

@@ -70,7 +70,7 @@ test('the migration times of a cluster', async (t) => {
   await t.test('are calibrated from a log, which can be undone', async () => {
     await openView(page, 'migration');
     const assumed = await longestTotal();
-    await openView(page, 'calibrate');
+    await page.getByRole('button', { name: 'Calibrate from logs' }).click();
     const log = page.getByLabel('Paste a migration log');
     const read = page.getByRole('button', { name: 'Read the log' });
     await log.fill('not a log');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { launchBrowser, openDetails, openPage, openView, partOf, servePage, verdictOf } from './harness.mjs';
+import { launchBrowser, openDetails, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
@@ -11,6 +11,15 @@ const button = (scope, name) => scope.getByRole('button', { name, exact: true })
 async function download(page, control) {
   const [file] = await Promise.all([page.waitForEvent('download'), control.click()]);
   return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
+}
+
+async function copyCommands(page) {
+  await page.evaluate(() => {
+    globalThis.copied = undefined;
+    navigator.clipboard.writeText = async (text) => { globalThis.copied = text; };
+  });
+  await button(page, 'Copy commands').click();
+  return (await page.waitForFunction(() => globalThis.copied)).jsonValue();
 }
 
 test('a plan without a current placement can export, adopt and undo the proposed one', async (t) => {
@@ -33,21 +42,24 @@ test('a plan without a current placement can export, adopt and undo the proposed
   assert.deepEqual(problems, []);
 });
 
-test('an unsafe placement leads with the fewest moves, which are previewed and not applied', async (t) => {
+test('an unsafe placement leads with the moves of the first fix, which are previewed and not applied', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   // v0 can restart only if the two small VMs share a host.
   const plan = plain([64, 64, 64], [[48, 0], [24, 1], [24, 2]]);
   const buffer = Buffer.from(JSON.stringify(plan));
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
   await verdictOf(page).getByText('Not safe').waitFor();
+  await settled(page);
+  const title = await page.locator('#fixes h3').first().innerText();
+  const [, vm, host] = /(v[12])\s+h[12] → (h[12])/.exec(await page.locator('#fixes').innerText());
+  const fixScript = await copyCommands(page);
 
   await openView(page, 'growth');
   await page.locator('#headroom').getByText('Fix this first.').waitFor();
   assert.match(await page.locator('#headroom .hero').innerText(), /^None/);
 
   await openView(page, 'placement');
-  const title = await page.getByRole('heading', { name: /^Move v[12] to h[12]$/ }).innerText();
-  const [, vm, , host] = title.split(' ');
+  await page.getByRole('heading', { name: title }).waitFor();
   const status = (card) => partOf(page, card).locator('.placement-status .inline').textContent();
   assert.equal(await status('Current placement'), 'TodayNot safe');
   assert.match(await status('Proposed placement'), /^After this change(Safe|Tight)$/);
@@ -56,19 +68,10 @@ test('an unsafe placement leads with the fewest moves, which are previewed and n
   await button(page, 'Full rebalance').click();
   await button(page, 'Preview the rebalance').waitFor();
 
-  await page.getByRole('link', { name: 'Steps and script' }).click();
   const steps = page.getByRole('table', { name: 'Moves, in order' }).locator('tbody tr');
   assert.match(await steps.innerText(), new RegExp(`^1\\s+${vm}\\s+h[12]\\s+${host}\\s+\\d.*\\s+range `));
-  const script = await download(page, button(page, 'Save: Move script'));
-  assert.match(script.text, new RegExp(`'${vm}'.*'${host}'`));
-  await page.evaluate(() => {
-    navigator.clipboard.writeText = async (text) => {
-      document.documentElement.dataset.copied = text;
-    };
-  });
-  await button(page, 'Copy: Move script').click();
-  await page.getByText('Copied.').waitFor();
-  assert.equal((await page.locator('html').getAttribute('data-copied'))?.trim(), script.text.trim());
+  assert.match(fixScript, new RegExp(`'${vm}'.*'${host}'`));
+  assert.equal(await copyCommands(page), fixScript);
   const others = partOf(page, 'Other placements');
   await openDetails(others);
   await button(others, 'Preview: Fewest moves').waitFor();

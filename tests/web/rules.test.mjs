@@ -81,7 +81,8 @@ test('other platforms are compared on demand, and storage shows its utilization 
   assert.deepEqual(await accessibilityProblems(page), []);
 
   await openView(page, 'storage');
-  await page.getByRole('heading', { name: 'The storage type is not set' }).waitFor();
+  assert.equal(await page.locator('#setting-storage-kind').inputValue(), '');
+  assert.equal(await partOf(page, 'Storage capacity').count(), 0);
   await openExample(page, 'Three nodes with Ceph');
   await openView(page, 'storage');
   const capacity = partOf(page, 'Storage capacity');

@@ -28,14 +28,13 @@ for (const [what, options, status, prepare] of [
     const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
     await prepare(page);
     const found = [];
-    for (const key of Object.keys(ROUTES)) {
+    for (const key of [...Object.keys(ROUTES), 'calibrate', 'report']) {
       const expect = (holds, problem) => holds || found.push(`${key}: ${problem}`);
       await openView(page, key);
       await settled(page);
       const filled = await page.locator('.primary:visible').allInnerTexts();
       expect(filled.length <= 1, `filled buttons: ${filled}`);
-      // The full report repeats the other views.
-      if (key !== 'report') await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
+      await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
       await page.waitForTimeout(100);
       await settled(page);
       for (const problem of await accessibilityProblems(page)) expect(false, problem);
@@ -49,7 +48,7 @@ for (const [what, options, status, prepare] of [
       const height = await page.evaluate(() => document.documentElement.scrollHeight);
       expect(options.viewport.width < 1024 || height <= options.viewport.height, `${height} pixels high`);
       const rows = await page.locator('main :is(tr, .row, .lane, .load-row)').count();
-      expect(key === 'report' || rows <= 600, `${rows} rows`);
+      expect(rows <= 600, `${rows} rows`);
     }
     assert.deepEqual([...found, ...problems], []);
   });

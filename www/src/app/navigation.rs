@@ -118,6 +118,7 @@ pub fn view(page: Page<'_>) -> Html {
     let has_problems = route.needs_cluster && route.section != Section::Overview;
     html! {
         <>
+            { crate::views::print_header(page) }
             <div>{ super::notices::address_warning(page) }</div>
             <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>

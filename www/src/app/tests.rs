@@ -51,7 +51,8 @@ fn every_view_has_what_it_is_about() {
         ("down", "Hosts that are down"),
         ("add", "VMs to add"),
         ("growth", "id=\"frontier\""),
-        ("rules", "id=\"platforms\""),
+        ("rules", "<h2>Vendor rules</h2><p"),
+        ("calibrate", "id=\"migration-log\""),
         ("report", "class=\"part\""),
     ];
     for (view, expect) in views {

@@ -2,14 +2,14 @@
 
 use headroom::analysis::Scope;
 use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{are, counted};
+use headroom::base::words::{are, list, verb};
 use headroom::model::Plan;
 use headroom::readiness::{self, Finding, Severity, State};
 use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
 use headroom::report::readiness::scorecard;
 use headroom::report::{Loss, rules, services};
-use headroom::rules::{Agreement, Compared};
+use headroom::rules::{Agreement, Compared, Says};
 use headroom::survival::storage::Pool;
 use headroom::survival::{QuorumAndStorage, Verdict};
 use headroom::units::DiskSpace;
@@ -216,10 +216,21 @@ fn rules_title(own: &[Compared]) -> String {
     else {
         return "No rule of this platform gives an answer".to_owned();
     };
-    let (rules, word) = (
-        counted(number(worst), "rule", "rules"),
-        rules::judgement(worst).0,
-    );
+    let alike: Vec<&Compared> = own.iter().filter(|one| one.agreement == worst).collect();
+    let names = list(alike.iter().map(|one| one.rule.name), 2);
+    if worst == Agreement::Right {
+        let result = match alike
+            .iter()
+            .filter(|one| matches!(one.answer.says, Says::Yes))
+            .count()
+        {
+            0 => ": the cluster is overcommitted",
+            accepting if accepting == alike.len() => ": capacity is sufficient",
+            _ => " with the proved result",
+        };
+        return format!("{names} {}{result}", verb(number(worst), "agree"));
+    }
+    let word = rules::judgement(worst).0;
     let is_target_met =
         |one: &Compared| one.proved == Verdict::Survives && one.stranding_order.is_none();
     let scope = if worst == Agreement::YesThoughNo && own.iter().all(is_target_met) {
@@ -227,10 +238,7 @@ fn rules_title(own: &[Compared]) -> String {
     } else {
         "here"
     };
-    format!(
-        "{rules} of this platform {} {word} {scope}",
-        are(number(worst))
-    )
+    format!("{names} {} {word} {scope}", are(number(worst)))
 }
 
 impl Ask for CompareRules {

@@ -3,6 +3,7 @@
 //! The inventory module turns the tables into plans ([`TakeEach`], [`Earlier`]). Each plan is then a
 //! separate request ([`Judge`], [`Advise`]), so that workers run in parallel.
 
+use headroom::advice::next::step::Cost;
 use headroom::base::problem::Problem;
 use headroom::format::import::{
     ClusterOpened, Each, Gathered, Options, each_of, gather, open_each, plans_in,
@@ -11,6 +12,7 @@ use headroom::format::report::fleet::row;
 use headroom::model::Plan;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom::report::utilization::Utilization;
+use headroom::units::Memory;
 use headroom::validate::check;
 use serde::{Deserialize, Serialize};
 
@@ -136,6 +138,8 @@ pub struct Rating {
     pub utilization: Option<u64>,
     /// The number of failures to tolerate.
     pub target: u32,
+    /// The assumption about VMs whose host is unknown, if there are any.
+    pub assumed_placement: Option<String>,
 }
 
 impl Rating {
@@ -145,6 +149,7 @@ impl Rating {
             row: FleetCluster::unanswered(name, cause.to_owned()),
             utilization: None,
             target: 1,
+            assumed_placement: None,
         }
     }
 }
@@ -164,16 +169,37 @@ impl Ask for Judge {
             row: row(&plan.name, &plan),
             utilization: cluster.and_then(|cluster| Utilization::new(cluster).percent()),
             target: cluster.map_or(1, |cluster| cluster.failures),
+            assumed_placement: cluster
+                .filter(|cluster| {
+                    cluster
+                        .vms
+                        .iter()
+                        .any(|vm| vm.unit.is_some() && vm.now().is_none())
+                })
+                .map(|_| {
+                    "VMs without a known host are assumed to be spread over the hosts.".to_owned()
+                }),
         }
     }
 }
 
+/// The fixes that a report names for each cluster.
+const MAX_FIXES: usize = 3;
+
 /// The first fix that a cluster's overview recommends.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct NextStep {
     pub title: String,
     /// Whether it takes only settings and moves.
     pub is_free: bool,
+    /// Whether it takes a purchase.
+    pub is_purchase: bool,
+    /// Whether every check passes afterward, without another import.
+    pub is_complete: bool,
+    /// The hosts and the installed memory that it adds.
+    pub added: (u64, Memory),
+    /// The fix and its main alternatives, without their plans.
+    pub fixes: Shared<Fixes>,
 }
 
 /// Finds the next step for the plan of one cluster.
@@ -189,11 +215,27 @@ impl Ask for Advise {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis();
         let next = analysis.next_actions(&mut |_| {})?;
-        let fixes = Fixes::new(analysis.plan(), next, 1);
-        let best = fixes.options.first()?;
-        Some(NextStep {
-            title: best.change.title.clone(),
+        let (today, action) = (analysis.plan(), next.actions.first()?);
+        let mut fixes = Fixes::new(today, next, MAX_FIXES);
+        let best = fixes.options.first()?.clone();
+        fixes.options.iter_mut().for_each(|fix| fix.plan = None);
+        let installed = |plan: &Plan| {
+            let groups = plan
+                .hosts
+                .iter()
+                .map(|host| host.memory.times(host.count.into()));
+            groups.fold(Memory::ZERO, Memory::plus)
+        };
+        (!best.is_optional).then(|| NextStep {
+            title: best.change.title,
             is_free: best.is_free,
+            is_purchase: action.cost() == Some(Cost::Purchase),
+            is_complete: best.status.recovers() && best.plan.is_some(),
+            added: (
+                action.plan.host_count().saturating_sub(today.host_count()),
+                installed(&action.plan).minus(installed(today)),
+            ),
+            fixes: Shared::new(fixes),
         })
     }
 }

@@ -200,7 +200,6 @@ questions! {
     pairs::Pairs,
     topics::Topic,
     placement::ComparePlacements,
-    placement::ListMoves,
     checks::StorageUse,
     checks::CheckReadiness,
     checks::CompareRules,

@@ -3,7 +3,7 @@
 use headroom::model::{Plan, PlatformId, Protection, VmGroup};
 use headroom::report::blocks::Block;
 use headroom::report::sizing::{
-    breakdown_table, demand, explanation, needs_table, parameters_table,
+    breakdown_table, demand, explanation, needs_table, parameters_table, title,
 };
 use headroom::settings::Effort;
 use headroom::settings::choices::Choice;
@@ -14,6 +14,7 @@ use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent, count};
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};
+use crate::kit::Shared;
 use crate::state::open::Refusal;
 
 /// An optional number of a request. Each sets the field of a similar name in the core's request.
@@ -64,8 +65,10 @@ pub enum Number {
 /// Requests the host count for one platform and one host model.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Size {
-    /// The VMs besides the totals; `None`: those of the plan that comes with the request.
+    /// The VMs besides the totals; `None`: those of the clusters.
     pub vms: Option<Vec<VmGroup>>,
+    /// The clusters to replace together.
+    pub clusters: Vec<Shared<Plan>>,
     /// The key of the new platform or its version.
     pub platform: String,
     /// The installed memory of a host.
@@ -105,9 +108,13 @@ pub struct HostCount {
     pub cost: Option<u64>,
     /// Whether it also needs external storage, which the cost omits.
     pub needs_san: bool,
-    /// The number of clusters that they form.
-    pub clusters: u64,
-    /// The resource that sets the count, as the object of a sentence.
+    /// A plan for each cluster that they form.
+    pub clusters: Vec<Shared<Plan>>,
+    /// The platform and the host model.
+    pub title: String,
+    /// The label and the value of each setting.
+    pub settings: Vec<(String, String)>,
+    /// What sets the count, such as "Set by memory".
     pub set_by: String,
     /// The hosts that each resource needs by itself.
     pub minimums: Vec<Minimum>,
@@ -146,13 +153,13 @@ pub const DETAILS: [&str; 5] = [
 impl Ask for Size {
     type Answer = Result<HostCount, Refusal>;
 
-    fn answer(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
-        let (plan, request) = (
-            self.typed_plan().unwrap_or_else(|| cache.plan()),
-            self.request(),
-        );
-        let effort = Effort::thorough(&plan);
-        let sizing = size(&[plan], &request, effort).map_err(Refusal::of)?;
+    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
+        let plans = match self.typed_plan() {
+            Some(typed) => vec![typed],
+            None => self.clusters.iter().map(|plan| Plan::clone(plan)).collect(),
+        };
+        let effort = plans.first().map_or(Effort::THOROUGH, Effort::thorough);
+        let sizing = size(&plans, &self.request(), effort).map_err(Refusal::of)?;
         let option = sizing.options.first().ok_or_else(Refusal::unanswered)?;
         let design = option.design.as_ref();
         let design = design.map_err(|problem| Refusal::of(problem.clone()))?;
@@ -250,6 +257,12 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> HostCo
         breakdown_table(design),
         parameters_table(&design.parameters),
     ];
+    let named = |plan: &Plan| {
+        Shared::new(Plan {
+            name: format!("{} on {}", plan.name, option.platform_facts().name),
+            ..plan.clone()
+        })
+    };
     HostCount {
         demand: demand(sizing),
         hosts: design.hosts(),
@@ -257,7 +270,13 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> HostCo
         status: design.summary.label.clone(),
         cost: design.cost,
         needs_san: !design.storage.kind.is_on_hosts(),
-        clusters: design.clusters.len() as u64,
+        clusters: design.clusters.iter().map(named).collect(),
+        title: title(option),
+        settings: design
+            .parameters
+            .iter()
+            .map(|one| (one.label.to_owned(), one.value.clone()))
+            .collect(),
         set_by: set_by(design),
         minimums: minimums.collect(),
         explanation: explanation(option),
@@ -277,8 +296,9 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> HostCo
 /// The resource that rules out one host fewer. The chart shows any others that need as many.
 fn set_by(design: &Design) -> String {
     match design.limit.resource {
-        Resource::Cpu => Resource::Cpu.label().to_owned(),
-        resource => resource.label().to_ascii_lowercase(),
+        Resource::Minimum => "Minimum cluster size".to_owned(),
+        Resource::Cpu => "Set by CPU".to_owned(),
+        resource => format!("Set by {}", resource.label().to_ascii_lowercase()),
     }
 }
 
@@ -291,6 +311,7 @@ mod tests {
     fn request(platform: PlatformId) -> Size {
         Size {
             vms: None,
+            clusters: vec![Shared::new(example::plan())],
             platform: platform.facts().key.to_owned(),
             memory: Memory::from_gib(256),
             cores: 32,

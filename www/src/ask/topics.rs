@@ -43,6 +43,7 @@ impl Ask for FewestMoves {
         let analysis = desk.analysis();
         let for_checks = analysis
             .moves_for_checks()
+            .and_then(|_| placement::moving_fix(analysis))
             .map(|(_, moves)| headroom::advice::moves::Advice::Moves(moves.clone()));
         Some(key_figures::moves(
             analysis.answers()?,

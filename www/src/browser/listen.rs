@@ -114,6 +114,12 @@ pub fn printing(report: impl Fn() + 'static) -> Option<EventListener> {
     }))
 }
 
+/// Reports that printing has ended, as long as the result lives.
+pub fn printed(report: impl Fn() + 'static) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    Some(EventListener::new(&window, "afterprint", move |_| report()))
+}
+
 fn key(event: &Event) -> Option<Gesture> {
     let event: &KeyboardEvent = event.dyn_ref()?;
     if !(event.ctrl_key() || event.meta_key()) || event.alt_key() || is_below_dialog() {

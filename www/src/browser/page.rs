@@ -154,8 +154,9 @@ pub fn print() {
 /// The day, as people write it there.
 pub fn today() -> String {
     let date = js_sys::Date::new_0();
-    date.to_locale_date_string("default", &wasm_bindgen::JsValue::UNDEFINED)
-        .into()
+    let options = js_sys::Object::new();
+    let _ = js_sys::Reflect::set(&options, &"dateStyle".into(), &"long".into());
+    date.to_locale_date_string("default", &options).into()
 }
 
 /// Has the new version of the page take the place of this one: see `main.js`.

@@ -177,7 +177,11 @@ fn name_of(groups: Groups, at: usize, plan: &Plan) -> (&'static str, String) {
 /// A row as plain text, which is faster to render while the table scrolls.
 #[component]
 pub fn BriefRow(props: &GroupRowProps) -> Html {
-    let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
+    brief_row(props.groups, props.at, &props.inputs)
+}
+
+/// The same without a component, so that all rows render in one pass before printing.
+pub fn brief_row(groups: Groups, at: usize, inputs: &Inputs) -> Html {
     let (kind, name) = name_of(groups, at, &inputs.plan);
     let column = |path: Path| {
         let field = groups.field(at, path);

@@ -17,6 +17,7 @@
 pub mod change;
 mod failure;
 pub mod fixes;
+pub mod grouped;
 mod hosts;
 pub mod key_figures;
 pub mod load;

@@ -1,7 +1,8 @@
 //! View data for placements: the current one beside a proposed one, and the fewest moves.
 
 use headroom::advice::change::placed;
-use headroom::advice::moves::Advice;
+use headroom::advice::moves::{Advice, Moves};
+use headroom::advice::next::{Action, Fix, Step};
 use headroom::assess::{Answers, Basis};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::vms;
@@ -9,15 +10,17 @@ use headroom::cluster::{Placement, VmIndex};
 use headroom::migration::band::{Band, Bands};
 use headroom::model::Plan;
 use headroom::placement::Answer;
-use headroom::report::advice::judged_moves;
+use headroom::report::advice::{action_remarks, judged_moves};
 use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
 use headroom::report::migration::time_cell;
+use headroom::report::moves::moves as describe_moves;
 use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
 use headroom::units::count;
 use headroom::{Analysis, Summary};
 use serde::{Deserialize, Serialize};
 
+use super::change::Change;
 use super::load::{Changes, Loads};
 use super::{LoadChart, move_times};
 use crate::kit::Shared;
@@ -34,6 +37,8 @@ pub struct Recommendation {
     pub explanation: String,
     /// The plan after the fewest moves, if any VM moves.
     pub moved: Option<Shared<Plan>>,
+    /// How that plan differs.
+    pub change: Change,
     /// Whether the cluster needs a fix other than these moves.
     pub needs_other_fix: bool,
 }
@@ -42,6 +47,8 @@ pub struct Recommendation {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Comparison {
     pub recommendation: Recommendation,
+    /// The steps of the recommendation, if any VM moves.
+    pub moves: Option<MoveList>,
     /// The host load now, if the plan has a current placement.
     pub current: Option<Shared<LoadChart>>,
     /// What is known about the current placement.
@@ -80,7 +87,6 @@ pub struct Proposal {
 /// The fewest moves, in order.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct MoveList {
-    pub recommendation: Recommendation,
     /// The verdict after the moves.
     pub summary: Option<Summary>,
     /// The estimated total time and the longest downtime, if any is known.
@@ -89,14 +95,38 @@ pub struct MoveList {
     pub notes: Vec<String>,
 }
 
+/// A fix of the overview, and its moves.
+type MovingFix<'a> = (&'a Action, &'a Moves);
+
+/// The overview's first fix that takes only moves and restart preferences.
+pub fn moving_fix<'a>(analysis: &'a Analysis) -> Option<MovingFix<'a>> {
+    let answers = analysis.answers()?;
+    if answers.basis == Basis::Planned || answers.summary().status.recovers() {
+        return None;
+    }
+    let next = analysis.next_actions(&mut |_| {})?;
+    let is_preference = |fix: &Fix| matches!(fix, Fix::InstallPreferences(_));
+    let mut needed = next
+        .actions
+        .iter()
+        .filter(|action| !action.is_optional(&next.now));
+    needed.find_map(|action| match action.steps.as_slice() {
+        [Step::Move(moved)] if action.fixes.iter().all(is_preference) => {
+            Some((&**action, moved.moves.as_ref()?))
+        }
+        _ => None,
+    })
+}
+
 impl Recommendation {
-    fn new(analysis: &Analysis) -> Option<Recommendation> {
+    fn new(analysis: &Analysis, fix: Option<MovingFix<'_>>) -> Option<Recommendation> {
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
         let recovers = answers.summary().status.recovers();
         let without_moves = |title: &str, explanation: &str| Recommendation {
             title: title.to_owned(),
             explanation: explanation.to_owned(),
             moved: None,
+            change: Change::default(),
             needs_other_fix: answers.summary().concerns().next().is_some(),
         };
         let planned = placement::placement(answers).sentence;
@@ -108,18 +138,22 @@ impl Recommendation {
             };
             return Some(without_moves(title, &planned));
         }
-        let text = judged_moves(analysis)?;
-        if let Some((action, found)) = analysis.moves_for_checks() {
+        if let Some((action, _)) = fix {
+            let change = Change::between(plan, &action.plan);
+            let mut sentences = action_remarks(action);
+            sentences.push(format!(
+                "After this change: {}",
+                action.then.summary.headline
+            ));
             return Some(Recommendation {
-                title: format!(
-                    "Move {}",
-                    vms(moving_vms(answers, &found.leads_to(&answers.cluster)))
-                ),
-                explanation: text.headline,
+                title: change.title.clone(),
+                change,
+                explanation: sentences.join(" "),
                 moved: Some(Shared::new(action.plan.clone())),
                 needs_other_fix: !action.then.summary.status.recovers(),
             });
         }
+        let text = judged_moves(analysis)?;
         let title = match analysis.moves()? {
             Advice::Safe if recovers => "No VM needs to move",
             Advice::Safe => "Capacity needs no moves",
@@ -135,11 +169,13 @@ impl Recommendation {
                     [only] if found.stuck.is_empty() => format!("Move {} to {}", only.vm, only.to),
                     _ => format!("Move {}", vms(moving_vms(answers, &after))),
                 };
+                let moved = placed(plan, &answers.cluster, &after);
                 let then = analysis.summary_after_moves();
                 return Some(Recommendation {
                     title,
                     explanation: text.headline.clone(),
-                    moved: Some(Shared::new(placed(plan, &answers.cluster, &after))),
+                    change: Change::between(plan, &moved),
+                    moved: Some(Shared::new(moved)),
                     needs_other_fix: !then.is_some_and(|then| then.status.recovers()),
                 });
             }
@@ -158,6 +194,7 @@ fn moving_vms(answers: &Answers, placement: &Placement) -> u64 {
 impl Comparison {
     /// Compares the current placement with the preferred proposal, or else with the other one.
     pub fn new(analysis: &Analysis, preferred: Method) -> Option<Comparison> {
+        let (fix, analysis) = (moving_fix(analysis), &analysis.settled(false));
         let answers = analysis.answers()?;
         let has_current = answers.basis != Basis::Planned;
         let fewest = match has_current.then(|| analysis.moves()).flatten() {
@@ -165,8 +202,7 @@ impl Comparison {
             Some(Advice::Safe) => Some(answers.placement.clone()),
             _ => None,
         };
-        let fewest = analysis
-            .moves_for_checks()
+        let fewest = fix
             .map(|(_, found)| found.leads_to(&answers.cluster))
             .or(fewest);
         let rebalanced = match &answers.planned {
@@ -183,8 +219,14 @@ impl Comparison {
         let rows = placement::table(answers, shown, Effort::INTERACTIVE);
         let table = vm_table(rows, has_current, chosen.is_some());
         let (before, after) = load_charts(answers, shown);
+        let recommendation = Recommendation::new(analysis, fix)?;
+        let moves = recommendation
+            .moved
+            .as_ref()
+            .and_then(|_| MoveList::new(analysis, fix));
         Some(Comparison {
-            recommendation: Recommendation::new(analysis)?,
+            recommendation,
+            moves,
             main_hosts: main_hosts(&before, &after),
             current: has_current.then(|| Shared::new(before)),
             basis: match answers.basis {
@@ -193,7 +235,7 @@ impl Comparison {
                 }
                 basis => placement::basis(&answers.cluster, basis),
             },
-            proposal: chosen.map(|chosen| Proposal::new(analysis, answers, chosen, after)),
+            proposal: chosen.map(|chosen| Proposal::new(analysis, answers, chosen, fix, after)),
             has_choice: fewest.is_some() && rebalanced.is_some(),
             vms: Shared::new(table),
         })
@@ -258,16 +300,21 @@ impl Proposal {
         analysis: &Analysis,
         answers: &Answers,
         (method, placement): (Method, &Placement),
+        fix: Option<MovingFix<'_>>,
         load: LoadChart,
     ) -> Proposal {
         let (plan, cluster) = (analysis.plan(), &answers.cluster);
         let moving = moving_vms(answers, placement);
         let is_tested = moving == 0 && *placement == answers.placement;
-        let moved = (!is_tested).then(|| placed(plan, cluster, placement));
-        let summary = match method {
-            Method::FewestMoves if analysis.moves_for_checks().is_none() => {
-                analysis.summary_after_moves().cloned()
-            }
+        let fix = fix
+            .map(|(action, _)| action)
+            .filter(|_| method == Method::FewestMoves);
+        let moved = fix
+            .map(|action| action.plan.clone())
+            .or_else(|| (!is_tested).then(|| placed(plan, cluster, placement)));
+        let summary = match (method, fix) {
+            (_, Some(action)) => Some(action.then.summary.clone()),
+            (Method::FewestMoves, _) => analysis.summary_after_moves().cloned(),
             _ => moved.as_ref().and_then(|moved| {
                 let after = Analysis::new(moved, analysis.effort());
                 after.settled(false).answers().map(Answers::summary)
@@ -345,15 +392,14 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
 }
 
 impl MoveList {
-    /// The fewest moves of a plan that has no errors.
-    pub fn new(analysis: &Analysis) -> Option<MoveList> {
-        let (plan, answers, text) = (
-            analysis.plan(),
-            analysis.answers()?,
-            judged_moves(analysis)?,
-        );
-        let for_checks = analysis.moves_for_checks();
-        let steps = match (for_checks, analysis.moves()?) {
+    /// The moves of the fix, or else the fewest that capacity needs.
+    fn new(analysis: &Analysis, fix: Option<MovingFix<'_>>) -> Option<MoveList> {
+        let (plan, answers) = (analysis.plan(), analysis.answers()?);
+        let text = match fix {
+            Some((_, found)) => describe_moves(&answers.cluster, &Advice::Moves(found.clone())),
+            None => judged_moves(analysis)?,
+        };
+        let steps = match (fix, analysis.moves()?) {
             (Some((_, found)), _) | (_, Advice::Moves(found)) => found.steps.as_slice(),
             _ => &[],
         };
@@ -375,10 +421,12 @@ impl MoveList {
             });
         let heads = ["Step", "VM", "From", "To", "Time", "Downtime"];
         let table = Table::new("Moves, in order", heads, rows);
-        let notes = text.notes.into_iter().chain(text.why);
+        let notes = text
+            .notes
+            .into_iter()
+            .chain(text.why.filter(|_| fix.is_none()));
         Some(MoveList {
-            recommendation: Recommendation::new(analysis)?,
-            summary: for_checks
+            summary: fix
                 .map(|(fix, _)| &fix.then.summary)
                 .or(analysis.summary_after_moves())
                 .cloned(),

@@ -83,7 +83,7 @@ pub struct Entry {
 }
 
 /// The search for a cluster's next step.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq)]
 pub enum Advice {
     /// The search has not finished.
     Pending,

@@ -18,9 +18,11 @@ mod migration;
 mod overview;
 mod paper;
 mod placement;
+mod print_header;
 mod problems;
 pub mod readiness;
 pub mod routes;
+mod sheets;
 mod sizing;
 mod start;
 mod topic;
@@ -33,6 +35,7 @@ use yew::Html;
 use crate::page::{Page, to_input};
 use crate::plan;
 pub use fixes::proposal_banner;
+pub use print_header::print_header;
 pub use problems::problems;
 
 type Draw = fn(Page<'_>) -> Html;
@@ -46,26 +49,20 @@ fn renderer(key: &str) -> Option<Draw> {
         "add" => what_if::add_vms_view,
         "size" => sizing::sizing,
         "checks" => checks::all_checks,
-        "storage" => checks::storage,
-        "readiness" => readiness::readiness,
-        "rules" => checks::vendor_rules,
         "calculator" => migration::calculator,
         "migration" => migration::all_vms,
         "maintenance" => migration::patch_window,
-        "calibrate" => migration::calibrate,
         "placement" => placement::placement,
-        "moves" => placement::moves,
         "affinity" => plan::affinity,
         "plan" => plan::hosts,
         "plan/vms" => plan::vms,
-        "plan/storage" => plan::storage,
+        "plan/storage" => checks::storage,
         "plan/network" => plan::network,
         "plan/policy" => plan::policy,
         "plan/notes" => plan::notes,
         "clusters" => clusters::clusters,
         "compare" => compare::compare,
-        "short" => paper::short,
-        "report" => paper::whole,
+        "short" => paper::report,
         "start" => start::start,
         "new" => start::check_my_cluster,
         "preview" => fixes::preview,

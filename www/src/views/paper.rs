@@ -1,105 +1,97 @@
-//! The printable one-page report and the full report.
+//! The report of one cluster: a one-page summary, and the parts that the address selects.
+
+mod details;
 
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
 use headroom::report::levels::Survived;
-use headroom::{Check, CheckState, SummaryStatus};
+use headroom::{Check, CheckState};
 use yew::prelude::*;
 
-use super::Page;
+use super::checks::{storage_results, vendor_rules};
 use super::code::Code;
-use super::fixes::{changed_vms, check_list, comparison, failure_after, next_step};
-use super::routes::{ROUTES, Route};
-use crate::browser::{listen, page};
-use crate::kit::printing::start_printing;
-use crate::kit::table::{DataTable, Paper};
-use crate::kit::{Card, Shared, sends, status_pill};
+use super::fixes::{comparison, next_step};
+use super::readiness::readiness;
+use super::routes::ROUTES;
+use super::sheets::{PrintButton, Sheets, include, letterhead, part};
+use super::{Page, sizing};
+use crate::kit::{Shared, sends};
 use crate::page::Opened;
 use crate::report::Answered;
+use crate::state::{Action, Look};
 
-/// The most findings that the one-page report lists. The full report has them all.
+/// The most findings that the summary lists. The details have them all.
 const MAX_FINDINGS: usize = 4;
+/// The key of the report with its details.
+const WITH_DETAILS: &str = "report";
+/// The parameter that selects an appendix by its key. It may repeat.
+const APPENDIX: &str = "appendix";
 
-/// One page for a manager: the status, the risk, what to do, and the assumptions.
-pub fn short(page: Page<'_>) -> Html {
+/// The summary for a manager, followed by the selected parts.
+pub fn report(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
         return page.without_answers();
     };
+    let (plan, look) = (page.model.answered_plan(), &page.model.look);
+    let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
+    let line = format!("Failover capacity report · {}", plan.platform_facts().name);
+    let appendices = appendices(page);
+    let selected = appendices
+        .iter()
+        .filter(|one| look.params.contains(&one.param()));
     html! {
-        <>
-            { toolbar(page) }
+        <Sheets>
+            { toolbar(page, &appendices) }
             <article class="card one-pager">
-                { letterhead(page) }
+                { letterhead(name.unwrap_or("Unnamed cluster"), &line) }
                 { comparison(page, answers) }
                 <section><h2>{ "Risks" }</h2>{ risks(page, answers) }</section>
                 <section><h2>{ "What to do" }</h2>{ next_step(page, answers) }</section>
                 <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
             </article>
-        </>
-    }
-}
-
-/// The full report, with every view that is marked for it.
-pub fn whole(page: Page<'_>) -> Html {
-    let part = |route: &Route| {
-        let question = route.heading.map_or(route.title, |(question, _)| question);
-        html! {
-            <section class="part">
-                <header><small>{ route.section.entry().0 }{ " › " }{ route.title }</small><h2>{ question }</h2></header>
-                { crate::views::draw(route, page) }
-            </section>
-        }
-    };
-    let summary = |answers: &Answered| {
-        let proposal = page.model.proposal();
-        let preview = proposal.and_then(|one| one.preview.as_deref());
-        html! {
-            <>
-                <div class="card report-checks">{ conclusion(answers, usize::MAX) }<DataTable table={answers.checks.clone()} /></div>
-                <Card title="What to do">{ next_step(page, answers) }</Card>
-                if let Some(proposal) = proposal {
-                    { comparison(page, answers) }
-                    { failure_after(proposal, answers) }
-                    { for preview.map(changed_vms) }
-                    <p class="soft">{ "The rest of this report describes today's cluster, without the proposed change." }</p>
+            <div class="whole-report">
+                <>{ sizing::replacement(page) }</>
+                if look.view == WITH_DETAILS {
+                    { part("Details", details::details(page, answers)) }
                 }
-                <Card title="Assumptions">{ assumptions(page, answers) }</Card>
-            </>
-        }
-    };
-    html! {
-        <Sheets>
-            { toolbar(page) }
-            <article class="whole-report">
-                { letterhead(page) }
-                { for page.model.answers().map(summary) }
-                { for ROUTES.iter().filter(|route| route.in_report).map(part) }
-            </article>
+                <>{ for selected.map(|one| part(&format!("Appendix: {}", one.title), one.content.clone())) }</>
+            </div>
         </Sheets>
     }
 }
 
-/// Today's verdict with at most `most` sentences about it.
-pub fn conclusion(answers: &Answered, most: usize) -> Html {
-    let text = &answers.verdict;
-    let reason = text.why.as_ref().unwrap_or(&text.detail);
-    let sentences = [reason].into_iter().chain(&text.besides);
-    // The reason for a safe status only restates the headline.
-    let repeated = usize::from(text.summary.status == SummaryStatus::Safe && text.why.is_none());
-    html! {
-        <div class="conclusion">
-            <h3>{ status_pill(&text.summary) }{ " " }{ text.headline.clone() }</h3>
-            { for sentences.take(most).skip(repeated).map(|sentence| html! { <p>{ sentence.to_owned() }</p> }) }
-            // The full report has a table of the checks instead.
-            if most < usize::MAX {
-                { check_list(&text.summary) }
-            }
-        </div>
+/// An optional part. Its content is calculated only once it is shown.
+struct Appendix {
+    key: &'static str,
+    title: &'static str,
+    content: Html,
+}
+
+impl Appendix {
+    fn param(&self) -> (String, String) {
+        (APPENDIX.to_owned(), self.key.to_owned())
     }
 }
 
+fn appendices(page: Page<'_>) -> Vec<Appendix> {
+    let views = ROUTES.iter().filter(|route| route.in_report);
+    let views = views.map(|route| (route.key, route.title, crate::views::draw(route, page)));
+    views
+        .chain(storage_results(page).map(|content| ("storage", "Storage", content)))
+        .chain([
+            ("readiness", "Readiness", readiness(page)),
+            ("rules", "Vendor rules", vendor_rules(page)),
+        ])
+        .map(|(key, title, content)| Appendix {
+            key,
+            title,
+            content,
+        })
+        .collect()
+}
+
 /// What the results rest on, and the link to the plan.
-pub fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
+fn assumptions(page: Page<'_>, answers: &Answered) -> Html {
     let checks = answers.verdict.summary.checks.iter();
     let assumed = checks.filter(|check| check.state == CheckState::Assumed);
     let proposed = page.model.proposal().map(|one| Shared(one.plan.clone()));
@@ -158,77 +150,34 @@ fn risks(page: Page<'_>, answers: &Answered) -> Html {
         <ul class="report-list risks">
             { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ finding.to_owned() }</li> }) }
             if more > 0 {
-                <li>{ "The full report has " }{ counted(more, "more finding", "more findings") }{ "." }</li>
+                <li>{ "The report with details has " }{ counted(more, "more finding", "more findings") }{ "." }</li>
             }
         </ul>
     }
 }
 
-fn toolbar(page: Page<'_>) -> Html {
+fn toolbar(page: Page<'_>, appendices: &[Appendix]) -> Html {
+    let look = &page.model.look;
+    let show = |look| sends(page.dispatch, Action::Look(look));
+    let has_details = look.view == WITH_DETAILS;
+    let view = if has_details { "short" } else { WITH_DETAILS }.to_owned();
+    let appendix = |appendix: &Appendix| {
+        let (mut toggled, param) = (look.clone(), appendix.param());
+        let is_selected = look.params.contains(&param);
+        toggled.params.retain(|other| *other != param);
+        toggled.params.extend((!is_selected).then_some(param));
+        include(appendix.title, is_selected, show(toggled))
+    };
     html! {
-        <div class="inline no-print">
-            <PrintButton />
-            <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
+        <div class="report-tools no-print">
+            <div class="inline">
+                <PrintButton />
+                <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
+                { include("Include details", has_details, show(Look { view, ..look.clone() })) }
+            </div>
+            <div class="inline" role="group" aria-label="Appendices">
+                <b>{ "Appendices" }</b>{ for appendices.iter().map(appendix) }
+            </div>
         </div>
     }
-}
-
-/// Prints once the tables have been expanded.
-#[component]
-fn PrintButton() -> Html {
-    let clicks = use_state(|| 0_u32);
-    use_effect_with(*clicks, |clicks| {
-        if *clicks > 0 {
-            page::print();
-        }
-    });
-    let onclick = Callback::from(move |_: MouseEvent| {
-        start_printing();
-        clicks.set(*clicks + 1);
-    });
-    html! { <button type="button" class="primary" {onclick}>{ "Print or save as PDF" }</button> }
-}
-
-fn letterhead(page: Page<'_>) -> Html {
-    let plan = page.model.answered_plan();
-    let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
-    html! {
-        <header class="letterhead">
-            <h2>{ name.unwrap_or("Unnamed cluster") }</h2>
-            <p class="soft">{ "Failover capacity report · " }{ plan.platform_facts().name }{ " · " }<Date /></p>
-        </header>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct SheetsProps {
-    children: Html,
-}
-
-/// Makes tables show their first rows on screen, and every row once printing starts.
-#[component]
-fn Sheets(props: &SheetsProps) -> Html {
-    let paper = use_state(|| Paper::Preview);
-    {
-        let paper = paper.setter();
-        use_effect_with((), move |()| {
-            let listener = listen::printing(move || {
-                paper.set(Paper::Printed);
-                start_printing();
-            });
-            move || drop(listener)
-        });
-    }
-    html! { <ContextProvider<Paper> context={*paper}>{ props.children.clone() }</ContextProvider<Paper>> }
-}
-
-/// Today's date, which only a browser knows.
-#[component]
-fn Date() -> Html {
-    let today = use_state(String::new);
-    {
-        let today = today.setter();
-        use_effect_with((), move |()| today.set(page::today()));
-    }
-    html! { &*today }
 }

@@ -66,7 +66,7 @@ pub struct Route {
     pub heading: Option<(&'static str, &'static str)>,
     /// The letter that opens the view after “G”.
     pub letter: Option<char>,
-    /// Whether the full report contains the view.
+    /// Whether the report offers the view as an appendix.
     pub in_report: bool,
     /// Whether the view is about the open cluster.
     pub needs_cluster: bool,
@@ -118,8 +118,17 @@ pub const MERGED: &[(&str, &str, Option<char>)] = &[
     ("failures", "hosts", Some('f')),
     ("outage", "hosts", Some('u')),
     ("growth", "add", Some('g')),
+    ("storage", "plan/storage", Some('t')),
+    ("readiness", "checks", Some('d')),
+    ("rules", "checks", Some('r')),
+    ("calibrate", "migration", None),
+    ("moves", "placement", Some('v')),
+    ("report", "short", Some('w')),
     ("present", "short", Some('e')),
 ];
+
+/// The address of the fleet's printable report.
+pub const CLIENT_REPORT: &str = "clusters/report";
 
 /// Every view, in the order of the navigation.
 pub static ROUTES: &[Route] = {
@@ -156,36 +165,11 @@ pub static ROUTES: &[Route] = {
             .letter('n')
             .standalone(),
         Route::new("checks", Failover, "Checks")
-            .titled("All checks")
             .heading(
                 "What was checked?",
                 "The status is the worst result of these checks.",
             )
             .letter('y'),
-        Route::new("storage", Failover, "Checks")
-            .titled("Storage")
-            .heading(
-                "Do the disks survive a failure?",
-                "Capacity and redundancy of the VM storage.",
-            )
-            .letter('t')
-            .reported(),
-        Route::new("readiness", Failover, "Checks")
-            .titled("Readiness")
-            .heading(
-                "Is the rest of the stack ready?",
-                "Hardware, network and services. These do not affect the status.",
-            )
-            .letter('d')
-            .reported(),
-        Route::new("rules", Failover, "Checks")
-            .titled("Vendor rules")
-            .heading(
-                "What would the vendors' rules say?",
-                "Admission rules compared with the proved result.",
-            )
-            .letter('r')
-            .reported(),
         Route::new("calculator", Migration, "Calculator")
             .heading(
                 "How long is a VM down when it moves?",
@@ -202,28 +186,17 @@ pub static ROUTES: &[Route] = {
             .reported(),
         Route::new("maintenance", Migration, "Patch window")
             .heading(
-                "How long does patching take?",
+                "Does patching fit my window?",
                 "A rolling update drains, patches and refills each host.",
             )
             .letter('a')
             .reported(),
-        Route::new("calibrate", Migration, "Calibrate from logs").heading(
-            "How fast are your real migrations?",
-            "Measured migrations narrow the estimates.",
-        ),
         Route::new("placement", Placement, "Current and proposed")
             .heading(
                 "Where should each VM run?",
                 "The current placement beside the one that Headroom proposes.",
             )
             .letter('l')
-            .reported(),
-        Route::new("moves", Placement, "Moves")
-            .heading(
-                "Which VMs must move?",
-                "The fewest migrations that let the cluster meet its target.",
-            )
-            .letter('v')
             .reported(),
         Route::new("affinity", Placement, "Affinity rules").heading(
             "Which VMs run together or apart?",
@@ -268,12 +241,12 @@ pub static ROUTES: &[Route] = {
             "What would this change do?",
             "Your inventory stays as it is until you mark a previewed change as done.",
         ),
-        Route::new("short", Report, "Summary")
-            .heading("Report", "One page for a manager.")
+        Route::new("short", Report, "Report")
+            .heading(
+                "Report",
+                "One page for a manager, with the details that you select.",
+            )
             .letter('s'),
-        Route::new("report", Report, "Full report")
-            .heading("Report", "Every result, for printing or as a PDF.")
-            .letter('w'),
         Route::new("start", Start, "Start").standalone(),
         Route::new("new", Start, "Check my cluster")
             .heading(

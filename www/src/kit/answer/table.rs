@@ -130,7 +130,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                 </p>
             }
             if is_paged {
-                <div class="pager no-print">
+                <div class="pager">
                     <Pager of={table.rows.len()} found={found.len()} page={shown_page} {size} {go} />
                 </div>
             }

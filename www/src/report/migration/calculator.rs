@@ -12,7 +12,7 @@ use headroom::migration::{Environment, Outcome, VmInputs, goodput, migration_tim
 use headroom::model::Plan;
 use headroom::report::migration::{evidence, rounded_time};
 use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, ByteRate, count};
+use headroom::units::{BitRate, count, significant};
 use headroom::{Memory, estimate};
 use serde::{Deserialize, Serialize};
 
@@ -229,16 +229,19 @@ impl AtSpeed {
         vec![
             (Input::Links, count(network.links.value.into())),
             (Input::InUse, whole_memory(inputs.in_use)),
-            (Input::Storage, storage.write.value.to_string()),
+            (
+                Input::Storage,
+                megabytes(storage.write.value.bytes_per_second()),
+            ),
             (Input::Boot, rounded_time(inputs.boot)),
             (Input::Disk, disk),
-            (Input::DirtyRate, inputs.writer.rate.to_string()),
+            (
+                Input::DirtyRate,
+                megabytes(inputs.writer.rate.bytes_per_second()),
+            ),
             (Input::Streams, count(network.streams.value.into())),
             (Input::WorkingSet, whole_memory(inputs.writer.working_set)),
-            (
-                Input::Throughput,
-                ByteRate::from_bytes_per_second(on_wire as u64).to_string(),
-            ),
+            (Input::Throughput, megabytes(on_wire as u64)),
             (Input::Setup, rounded_time(network.setup.value)),
         ]
     }
@@ -278,6 +281,11 @@ fn chart(all: &[AtSpeed], own: &AtSpeed) -> TimeChart {
     });
     bars.extend(outage);
     TimeChart::new(bars)
+}
+
+/// A rate in the unit in which its field reads a bare number.
+fn megabytes(bytes_per_second: u64) -> String {
+    format!("{} MB/s", significant(bytes_per_second as f64 / 1e6))
 }
 
 #[cfg(test)]

@@ -24,8 +24,12 @@ const MAX_HOST_ROWS: usize = 24;
 /// The content of the Patch window tab.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct WindowTimes {
-    /// Whether the update fits the user's window, if there is one.
-    pub window: Option<(Status, String)>,
+    /// Whether the update fits the user's window, or else how long it takes.
+    pub answer: String,
+    /// The tone of the answer. `None`: the plan has no window.
+    pub fit: Option<Status>,
+    /// The hosts per wave of a faster update, and the label of its button.
+    pub parallel: Option<(String, String)>,
     /// Ways to make it shorter, or to fit the window.
     pub options: Vec<String>,
     /// The duration, the longest downtime and the slowest drain.
@@ -133,17 +137,29 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
             Block::Details(_) => details.push(block),
         }
     }
-    let tone = match maintenance.window {
-        Some(window) if !window.fits => Status::Broken,
-        Some(window) if !window.fits_range => Status::Tight,
+    let fit = maintenance.window.map(|window| match window {
+        _ if !window.fits => Status::Broken,
+        _ if !window.fits_range || warning.is_some() => Status::Tight,
         _ => Status::Ok,
+    });
+    let time = rounded_time(total.likely);
+    let outage = match (stops, shuts_down) {
+        (true, _) => " and stops the cluster",
+        (_, true) => " and shuts down VMs",
+        _ => "",
     };
     Some(WindowTimes {
         cards,
-        window: text.window.map(|answer| {
+        fit,
+        answer: match text.window {
+            Some(answer) => format!("{answer} It takes about {time}{outage}."),
+            None => format!("Patching takes about {time}{outage}."),
+        },
+        parallel: maintenance.parallel.as_ref().map(|update| {
+            let (hosts, time) = (update.hosts_at_once, rounded_time(update.schedule.total));
             (
-                tone,
-                format!("{answer} It takes about {}.", rounded_time(total.likely)),
+                hosts.to_string(),
+                format!("Patch {hosts} hosts per wave: {time}"),
             )
         }),
         options: text.options,

@@ -1,4 +1,4 @@
-//! The Checks tab: every check of the verdict with its reason, storage, and vendor rules.
+//! The Checks tab: every check of the verdict with its reason, readiness, and vendor rules.
 
 mod rules;
 mod storage;
@@ -9,23 +9,57 @@ use headroom::{Check, CheckState, Summary};
 use yew::prelude::*;
 
 use super::Page;
+use super::readiness::readiness;
 use crate::kit::answer::blocks;
-use crate::kit::{Card, How, check_state, check_style, sends};
+use crate::kit::{Card, Folded, How, check_state, check_style, sends};
 use crate::plan::settles;
 use crate::report::{Answered, PlacementOffer};
 use crate::state::{Action, Edit, Field};
 
 pub use rules::vendor_rules;
-pub use storage::storage;
+pub use storage::{storage, storage_results};
 
-/// All checks with their reasons, and the evidence for the capacity check.
+/// A part of the tab that has an address of its own.
+struct Part {
+    key: &'static str,
+    title: &'static str,
+    subtitle: &'static str,
+    draw: fn(Page<'_>) -> Html,
+}
+
+const PARTS: [Part; 2] = [
+    Part {
+        key: "readiness",
+        title: "Readiness",
+        subtitle: "Hardware, network and services. These do not affect the status.",
+        draw: readiness,
+    },
+    Part {
+        key: "rules",
+        title: "Vendor rules",
+        subtitle: "Admission rules compared with the proved result.",
+        draw: vendor_rules,
+    },
+];
+
+/// All checks with their reasons and evidence. A part that the address names comes first, and the others are folded.
 pub fn all_checks(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
         return page.without_answers();
     };
     let summary = &answers.verdict.summary;
+    let is_named = |part: &&Part| part.key == page.model.look.view;
+    let folded = |part: &Part| {
+        html! {
+            <Folded key={part.key} title={part.title} subtitle={part.subtitle}><div class="stack">{ (part.draw)(page) }</div></Folded>
+        }
+    };
     html! {
         <>
+            if let Some(part) = PARTS.iter().find(is_named) {
+                <div><h2>{ part.title }</h2><p class="caption">{ part.subtitle }</p></div>
+                { (part.draw)(page) }
+            }
             <section class="card all-checks" aria-label="Checks">
                 <h2 class="big">{ title(summary) }</h2>
                 // The capacity check itself states that it uses the proposed placement.
@@ -35,6 +69,7 @@ pub fn all_checks(page: Page<'_>) -> Html {
                 <ul>{ for summary.checks.iter().map(|check| row(page, answers, check)) }</ul>
             </section>
             { evidence(answers) }
+            <>{ for PARTS.iter().filter(|part| !is_named(part)).map(folded) }</>
         </>
     }
 }

@@ -1,54 +1,44 @@
-//! The Storage view: the utilization of each pool, the storage check, and the redundancy.
+//! The Storage tab of the inventory: its settings, the utilization of each pool, and the redundancy.
 
-use headroom::model::{CheckKind, StorageKind};
+use headroom::model::StorageKind;
 use yew::prelude::*;
 
 use crate::ask::checks::{PoolUse, SpaceUse, StorageUse};
-use crate::kit::{Card, Icon, check_state, empty_state, meter, use_request};
+use crate::kit::{Card, meter, use_request};
 use crate::page::Page;
-use crate::state::Field;
+use crate::plan;
 use crate::views::topic::Topic;
 
-/// The view.
+/// The tab. Results follow the form, so that nothing moves during typing, unless the address asks for them.
 pub fn storage(page: Page<'_>) -> Html {
-    let plan = page.model.answered_plan();
-    let Some(answers) = page.model.answers() else {
-        return page.without_answers();
+    let results = storage_results(page);
+    let (above, below) = match page.model.look.view.as_str() {
+        "storage" => (results, None),
+        _ => (None, results),
     };
-    if plan.storage_kind() == StorageKind::NotTold {
-        let onclick = page.to_input(Field::Setting("storage.kind"));
-        let set = html! { <button type="button" class="no-print" {onclick}>{ "Set the storage type" }</button> };
-        let text = "Set it to check whether the disks fit and stay available after a failure.";
-        return empty_state(Icon::Servers, "The storage type is not set", text, set);
-    }
-    let check = answers.verdict.summary.check(CheckKind::Storage);
-    let edit = html! { <span class="no-print">{ page.link("plan/storage", html! { "Edit the storage" }) }</span> };
-    html! {
-        <>
-            <Capacity edit={edit} />
-            if let Some(check) = check {
-                <Card title="Storage check" actions={check_state(check)}>
-                    <p>{ check.reason() }</p>
-                </Card>
-            }
-            <Topic topic="storage" title="Redundancy and space" on_demand=true
-                subtitle="How the data is stored, and the usable space after each failure." />
-        </>
-    }
+    html! { <><>{ for above }</>{ plan::storage(page) }<>{ for below }</></> }
 }
 
-#[derive(Properties, PartialEq)]
-struct CapacityProps {
-    /// The link to the storage settings.
-    edit: Html,
+/// The utilization and the redundancy, if the plan has results and a storage type.
+pub fn storage_results(page: Page<'_>) -> Option<Html> {
+    page.model.answers()?;
+    (page.model.answered_plan().storage_kind() != StorageKind::NotTold).then(|| {
+        html! {
+            <>
+                <Capacity />
+                <Topic topic="storage" title="Redundancy and space" on_demand=true
+                    subtitle="How the data is stored, and the usable space after each failure." />
+            </>
+        }
+    })
 }
 
 #[component]
-fn Capacity(props: &CapacityProps) -> Html {
+fn Capacity() -> Html {
     let requested = use_request(StorageUse);
     let pools = requested.value.as_deref();
     html! {
-        <Card title="Storage capacity" actions={props.edit.clone()} class={classes!("with-progress", requested.classes())}>
+        <Card title="Storage capacity" class={classes!("with-progress", requested.classes())}>
             <div>
                 if pools.is_some_and(Vec::is_empty) {
                     <p class="soft">{ "The size of the storage is not specified, so its free space is not checked." }</p>
@@ -67,7 +57,9 @@ fn pool(pool: &PoolUse) -> Html {
             if !pool.name.is_empty() {
                 <h3>{ &pool.name }</h3>
             }
-            if let Some(share) = now {
+            if now == Some(0.0) {
+                <p>{ "Enter disk sizes to check the space." }</p>
+            } else if let Some(share) = now {
                 <p class="hero">{ percent(share) }{ " " }<span>{ "of the usable space is in use" }</span></p>
             }
             <ul>{ for pool.meters.iter().map(space) }</ul>

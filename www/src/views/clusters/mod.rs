@@ -6,22 +6,29 @@
 //! | [`table`], [`row`] | The table with its filters, and one cluster in it |
 //! | [`changes`] | The comparison with an earlier export |
 //! | [`notes`] | The import notes that affect a verdict |
+//! | [`report`], [`markdown`], [`findings`] | The client report, the Markdown text, and their shared content |
 //! | [`downloads`] | CSV, Markdown and the fleet file |
 
 mod changes;
 mod downloads;
+mod findings;
+mod markdown;
 mod notes;
+mod report;
 mod row;
 mod summary;
 mod table;
 
 use yew::prelude::*;
 
-use super::Page;
+use super::routes::CLIENT_REPORT;
+use super::{Page, sizing};
 use crate::browser::page::pick_files;
 use crate::kit::{Icon, empty_state, sends};
 use crate::state::fleet::table::TableState;
 use crate::state::{Action, Clusters, FleetAction, Look};
+
+pub use report::title as report_title;
 
 /// The view.
 pub fn clusters(page: Page<'_>) -> Html {
@@ -33,6 +40,9 @@ pub fn clusters(page: Page<'_>) -> Html {
             <div><h1>{ "All clusters" }</h1><p class="state soft" role="status">{ "Calculating…" }</p></div>
         };
     }
+    if page.model.look.view == CLIENT_REPORT {
+        return report::report(page, clusters);
+    }
     html! {
         <>
             <div class="fleet-heading">
@@ -43,7 +53,9 @@ pub fn clusters(page: Page<'_>) -> Html {
                             { "Import options" }
                         </button>
                     }
-                    <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Add.html() }{ "Import" }</button>
+                    <button type="button" onclick={|_| pick_files()}>{ Icon::Add.html() }{ "Import" }</button>
+                    <button type="button" onclick={sends(page.dispatch, Action::Look(sizing::for_fleet()))}>{ "Size a replacement" }</button>
+                    <button type="button" class="primary" onclick={page.go(CLIENT_REPORT)}>{ Icon::Report.html() }{ "Client report" }</button>
                 </div>
             </div>
             { summary::cards(page, clusters) }

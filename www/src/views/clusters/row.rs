@@ -7,10 +7,9 @@ use headroom::report::fleet::FleetCluster;
 use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
-use super::{Page, look_at, open};
+use super::{Page, findings, look_at, open};
 use crate::ask::fleet::Rating;
 use crate::kit::{check_style, meter, sends, status_pill};
-use crate::state::fleet::Advice;
 use crate::state::fleet::table::Found;
 use crate::state::{Action, Clusters};
 use crate::views::compare::{self, Source};
@@ -29,7 +28,7 @@ pub fn row(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
                 <td role="cell" class="fleet-load">{ utilization(rating) }</td>
                 <td role="cell" class="fleet-finding">
                     { finding(&rating.row) }
-                    { next_step(page, clusters, found, &rating.row) }
+                    { next_step(page, clusters, found) }
                 </td>
             </>
         },
@@ -105,12 +104,12 @@ fn finding(row: &FleetCluster) -> Html {
     html! { <p title={full.clone()}>{ full }</p> }
 }
 
-fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>, row: &FleetCluster) -> Html {
+fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
     let Found { index, entry, .. } = found;
     let link = |text: String, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="plain fleet-step" {onclick}>{ text }<span aria-hidden="true">{ "\u{a0}→" }</span></button> }
     };
-    let Some(plan) = &entry.plan else {
+    if entry.plan.is_none() {
         let Some((files, _)) = &clusters.source else {
             return html! { <small>{ "Correct the export and import it again" }</small> };
         };
@@ -119,26 +118,9 @@ fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>, row: &Fleet
             "Check the import options".to_owned(),
             sends(page.dispatch, revise),
         );
-    };
-    let text = match (entry.status(), &entry.advice) {
-        (None, _) => "Complete the inventory".to_owned(),
-        (Some(SummaryStatus::NotApplicable), _) if plan.vm_count() == 0 => {
-            "Review the inventory".to_owned()
-        }
-        (Some(SummaryStatus::NotApplicable), _) => "Review this host".to_owned(),
-        (Some(SummaryStatus::Safe), _) => match row.verified_headroom {
-            Some((vms @ 1.., size)) => format!(
-                "Capacity for {} of {}",
-                headroom::base::words::counted(vms.into(), "more VM", "more VMs"),
-                size.memory
-            ),
-            _ => "Review before adding VMs".to_owned(),
-        },
-        (_, Advice::Pending) => {
-            return html! { <small class="state">{ "Calculating the next step…" }</small> };
-        }
-        (_, Advice::NoFix) => "Review the checks".to_owned(),
-        (_, Advice::Fix(step)) => step.title.clone(),
+    }
+    let Some(text) = findings::next_step(entry) else {
+        return html! { <small class="state">{ "Calculating the next step…" }</small> };
     };
     link(text, open(page, *index, look_at("overview")))
 }

@@ -46,7 +46,7 @@ pub fn headline(clusters: &Clusters) -> Html {
 }
 
 /// The number of clusters with the worst status. Standalone hosts and empty clusters do not count.
-fn title(clusters: &Clusters) -> String {
+pub fn title(clusters: &Clusters) -> String {
     let number = |status| clusters.with_status(status).count() as u64;
     let is_rated = |status| status != Some(SummaryStatus::NotApplicable);
     let entries = clusters.entries.iter();
@@ -66,7 +66,7 @@ fn title(clusters: &Clusters) -> String {
 }
 
 /// The checks behind the worst status, and the entries that have none.
-fn reasons(clusters: &Clusters) -> String {
+pub fn reasons(clusters: &Clusters) -> String {
     let checks = causes(clusters, SummaryStatus::NotSafe, CheckState::Fail).or_else(|| {
         causes(
             clusters,

@@ -21,6 +21,6 @@ mod what_if;
 pub use banner::proposal_banner;
 pub use card::{alternative, fixes};
 pub use change::{SCRIPT_CAUTION, copy_or_save, lines, script_buttons};
-pub use next_step::next_step;
+pub use next_step::{BestFix, best as best_fix, next_step};
 pub use preview::{changed_vms, failure_after, preview};
-pub use sides::{check_list, comparison};
+pub use sides::comparison;

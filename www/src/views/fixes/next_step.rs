@@ -40,13 +40,15 @@ fn step(change: &Change, label: &'static str) -> Html {
     }
 }
 
+/// The status of the plan.
 #[derive(Properties, PartialEq)]
-struct BestFixProps {
-    status: SummaryStatus,
+pub struct BestFixProps {
+    pub status: SummaryStatus,
 }
 
+/// Searches for fixes, and shows the best one.
 #[component]
-fn BestFix(props: &BestFixProps) -> Html {
+pub fn BestFix(props: &BestFixProps) -> Html {
     let search = use_fixes();
     let fixes = search.fixes.as_ref().filter(|_| search.is_done);
     html! {
@@ -60,7 +62,8 @@ fn BestFix(props: &BestFixProps) -> Html {
     }
 }
 
-fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
+/// The best fix, with its alternatives and what it leaves open.
+pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     let others = fixes.options.iter().skip(1).take(MAX_OTHERS);
     let others: Vec<&str> = others.map(|other| other.change.title.as_str()).collect();

@@ -59,7 +59,7 @@ pub fn pending(proposal: &Proposal) -> Html {
 }
 
 /// The state of every check.
-pub fn check_list(summary: &Summary) -> Html {
+fn check_list(summary: &Summary) -> Html {
     html! {
         <dl class="check-list">
             { for summary.checks.iter().map(|check| html! {

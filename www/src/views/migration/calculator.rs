@@ -28,7 +28,17 @@ pub fn calculator(page: Page<'_>) -> Html {
     } else {
         DEFAULT_PLATFORM
     };
-    html! { <Calculator look={model.look.clone()} {platform} dispatch={page.dispatch.clone()} /> }
+    let (view, text) = if model.has_cluster() {
+        ("maintenance", "Check the patch window")
+    } else {
+        ("new", "Enter your cluster to check its patch window")
+    };
+    html! {
+        <>
+            <Calculator look={model.look.clone()} {platform} dispatch={page.dispatch.clone()} />
+            <p class="soft no-print">{ "Does patching every host fit your maintenance window? " }{ page.link(view, html! { text }) }</p>
+        </>
+    }
 }
 
 #[derive(Properties, PartialEq)]

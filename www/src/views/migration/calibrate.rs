@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::{Page, results};
 use crate::ask::learn::Learn;
+use crate::browser::page::focus_soon;
 use crate::kit::answer::blocks;
 use crate::kit::how::About;
 use crate::kit::{Card, Icon, facts, note, use_request};
@@ -24,20 +25,27 @@ const LOGS: [(&str, &str); 5] = [
     ("OpenStack", "The nova-compute log"),
 ];
 
-/// The Calibrate from logs tab.
+/// Shows the log's input, and moves the focus to it.
+pub fn open(page: Page<'_>) -> Callback<MouseEvent> {
+    page.go("calibrate")
+        .reform(|_| focus_soon("migration-log".to_owned()))
+}
+
+/// The log's input beside the supported logs.
 pub fn calibrate(page: Page<'_>) -> Html {
     let results = page.link("migration", html! { "See the new times" });
     html! {
         <div class="split">
             <Calibration dispatch={page.dispatch.clone()} {results} />
-            { sources(page.model.plan().platform_facts().move_tool) }
+            { sources(page.model.plan().platform_facts().move_tool, page.go("migration")) }
         </div>
     }
 }
 
-fn sources(tool: MoveTool) -> Html {
+fn sources(tool: MoveTool, onclick: Callback<MouseEvent>) -> Html {
+    let actions = html! { <button type="button" {onclick}>{ "Close calibration" }</button> };
     html! {
-        <Card title="Supported logs" class="calibrate-sources">
+        <Card title="Supported logs" class="calibrate-sources" {actions}>
             { facts(LOGS.map(|(platform, log)| (platform.to_owned(), log.to_owned()))) }
             if let Some(command) = find_out::command(tool, Unsure::Orchestration) {
                 <h3>{ "Collect them on this cluster" }</h3>

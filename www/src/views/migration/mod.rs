@@ -16,7 +16,6 @@ use crate::plan::inputs::Inputs;
 use crate::state::Field;
 
 pub use calculator::calculator;
-pub use calibrate::calibrate;
 
 /// The migration times of the cluster's VMs.
 pub fn all_vms(page: Page<'_>) -> Html {
@@ -28,8 +27,21 @@ pub fn all_vms(page: Page<'_>) -> Html {
         "network.links",
         "network.sharePercent",
     ];
-    let add_vms = html! { <a class="button" href="#/plan/vms" onclick={page.on_link("plan/vms")}>{ "Add VMs" }</a> };
-    html! { <all_vms::AllVms settings={settings(page, "Migration network", &paths)} {add_vms} /> }
+    let add_vms = html! { <a class="button" href={page.href("plan/vms")} onclick={page.on_link("plan/vms")}>{ "Add VMs" }</a> };
+    let is_calibrating = page.model.look.view == "calibrate";
+    let button = html! {
+        if !is_calibrating {
+            <button type="button" onclick={calibrate::open(page)}>{ "Calibrate from logs" }</button>
+        }
+    };
+    html! {
+        <>
+            if is_calibrating {
+                { calibrate::calibrate(page) }
+            }
+            <all_vms::AllVms settings={settings(page, "Migration network", &paths, button)} {add_vms} />
+        </>
+    }
 }
 
 /// The rolling update of all hosts.
@@ -38,24 +50,26 @@ pub fn patch_window(page: Page<'_>) -> Html {
         return page.without_answers();
     }
     let paths = [
-        "operations.windowMinutes",
         "operations.patchMinutes",
         "operations.hostsAtOnce",
         "network.concurrent",
     ];
-    html! { <window::Window settings={settings(page, "Update settings", &paths)} /> }
+    html! { <window::Window inputs={Inputs::of(page)} settings={settings(page, "Update settings", &paths, Html::default())} /> }
 }
 
 /// The settings of the plan that affect a view most.
-fn settings(page: Page<'_>, title: &'static str, paths: &[&'static str]) -> Html {
+fn settings(page: Page<'_>, title: &'static str, paths: &[&'static str], actions: Html) -> Html {
     let inputs = Inputs::of(page);
     let input = |path: &&'static str| inputs.input(Field::Setting(path), false);
     html! {
-        <Card {title} subtitle="Edits here are saved in the plan." class="migration-settings no-print">
+        <Card {title} subtitle="Edits here are saved in the plan." class="migration-settings">
             <div class="migration-fields">{ for paths.iter().map(input) }</div>
-            <button type="button" class="plain" aria-haspopup="dialog" onclick={sends(page.open, Opened::Settings)}>
-                { "More migration settings…" }
-            </button>
+            <div class="inline no-print">
+                { actions }
+                <button type="button" class="plain" aria-haspopup="dialog" onclick={sends(page.open, Opened::Settings)}>
+                    { "More migration settings…" }
+                </button>
+            </div>
         </Card>
     }
 }

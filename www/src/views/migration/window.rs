@@ -1,4 +1,4 @@
-//! The Patch window tab: the duration of a rolling update, and its timeline.
+//! The Patch window tab: whether a rolling update fits the user's window, and its timeline.
 
 use headroom::Status;
 use yew::prelude::*;
@@ -8,13 +8,22 @@ use crate::ask::migration::PatchWindow;
 use crate::kit::answer::blocks;
 use crate::kit::chart::Chart;
 use crate::kit::table::Paper;
-use crate::kit::{Card, Folded, icon, use_request};
+use crate::kit::{Card, Folded, Segment, icon, segmented, use_request};
+use crate::plan::inputs::Inputs;
+use crate::report::migration::window::WindowTimes;
+use crate::state::{Action, Edit, Field};
+
+const LENGTH: Field = Field::Setting("operations.windowMinutes");
+const HOSTS_PER_WAVE: Field = Field::Setting("operations.hostsAtOnce");
+/// Common lengths of a window.
+const HOURS: [u32; 5] = [2, 4, 6, 8, 12];
 
 /// The parts of the tab that act on the plan.
 #[derive(Properties, PartialEq)]
 pub struct WindowProps {
     /// The card with the update settings.
     pub settings: Html,
+    pub inputs: Inputs,
 }
 
 /// The tab. A report omits its settings.
@@ -31,15 +40,13 @@ pub fn Window(props: &WindowProps) -> Html {
             };
             html! {
                 <>
-                    if let Some((fit, answer)) = &found.window {
-                        <div id="window-fit" class={classes!("callout", format!("is-{}", fit.key()))}>
-                            { icon(*fit) }<p><b>{ answer }</b>{ " " }{ found.options.join(" ") }</p>
-                        </div>
-                    }
+                    <section id="window-fit" class="card" aria-label="Result">
+                        { answer(found, (!is_report).then_some(&props.inputs)) }
+                        if !is_report {
+                            { length(&props.inputs) }
+                        }
+                    </section>
                     { results::cards(&found.cards, None) }
-                    if found.window.is_none() && !found.options.is_empty() {
-                        <p class="soft">{ found.options.join(" ") }</p>
-                    }
                     <div class={if is_report { "stack" } else { "split" }}>
                         <Card title="Timeline" class="window-timeline">
                             if !found.findings.is_empty() {
@@ -73,4 +80,43 @@ pub fn Window(props: &WindowProps) -> Html {
             { results::progress(&response) }
         </div>
     }
+}
+
+/// The answer and the alternatives. Without inputs, it has no controls.
+fn answer(found: &WindowTimes, inputs: Option<&Inputs>) -> Html {
+    html! {
+        <div class="window-answer">
+            if let Some(fit) = found.fit {
+                <span class={classes!("emblem", fit.key())}>{ icon(fit) }</span>
+            }
+            <div aria-live="polite">
+                <h2 class="big">{ &found.answer }</h2>
+                if found.fit.is_none() && inputs.is_some() {
+                    <p class="no-print">{ "Select the length of your window to see whether it fits." }</p>
+                }
+                { for found.options.iter().map(|option| html! { <p class="soft">{ option }</p> }) }
+                if let Some(((hosts, label), inputs)) = found.parallel.as_ref().zip(inputs) {
+                    <button type="button" onclick={set(inputs, HOSTS_PER_WAVE, hosts.clone())}>{ label }</button>
+                }
+            </div>
+        </div>
+    }
+}
+
+fn length(inputs: &Inputs) -> Html {
+    let preset = |hours: u32| Segment {
+        label: format!("{hours} h").into(),
+        is_selected: inputs.plan.operations.window_minutes == Some(hours * 60),
+        onclick: set(inputs, LENGTH, (hours * 60).to_string()),
+    };
+    html! { <div class="window-length">{ inputs.input(LENGTH, false) }{ segmented("Common window lengths", HOURS.map(preset)) }</div> }
+}
+
+/// Sets a field in an undo step of its own.
+fn set(inputs: &Inputs, field: Field, text: String) -> Callback<MouseEvent> {
+    let dispatch = inputs.dispatch.clone();
+    Callback::from(move |_| {
+        dispatch.emit(Action::Edit(Edit::Text(field, text.clone())));
+        dispatch.emit(Action::EndTyping);
+    })
 }

@@ -3,7 +3,7 @@
 use headroom::Summary;
 use yew::prelude::*;
 
-use super::{Links, preview, recommendation, result};
+use super::{Links, moves, preview, recommendation, result};
 use crate::ask::assess::Adopt;
 use crate::ask::placement::ComparePlacements;
 use crate::browser::worker;
@@ -18,6 +18,7 @@ use crate::report::{Answered, LoadChart, PlacementOffer};
 use crate::state::open::Refusal;
 use crate::state::{Action, Edit, Notice};
 use crate::views::failure::load_chart;
+use crate::views::topic::{Topic, applying};
 
 /// The VMs on one page of the table.
 const PAGE_SIZE: usize = 10;
@@ -28,6 +29,20 @@ pub fn placement(page: Page<'_>) -> Html {
         return page.without_answers();
     };
     let can_adopt = answers.offer == PlacementOffer::Adopt;
+    let has_current = page
+        .model
+        .answered_plan()
+        .vms
+        .iter()
+        .any(|vm| !vm.current_hosts.is_empty());
+    let advice = html! {
+        <>
+            <Topic topic="alternatives" title="Other placements" on_demand=true
+                subtitle="How many failures each one tolerates, and how many VMs it moves." />
+            <Topic topic="balance" title="Load balancing" on_demand=true
+                subtitle="Moves that even out the hosts, each with the status after it." />
+        </>
+    };
     html! {
         <>
             if can_adopt {
@@ -35,6 +50,9 @@ pub fn placement(page: Page<'_>) -> Html {
             }
             <Compared links={Links::new(page)} summary={answers.verdict.summary.clone()}
                 with_recommendation={!can_adopt} />
+            if has_current {
+                { applying(page, advice) }
+            }
             if !answers.refutation.is_empty() {
                 <Folded title="Why no placement works" subtitle="A proof that you can check by hand.">
                     { blocks(&answers.refutation) }
@@ -117,7 +135,8 @@ fn Compared(props: &ComparedProps) -> Html {
         <div key="result" class={classes!("stack", "with-progress", requested.classes())}>
             if props.with_recommendation {
                 <section class="card">
-                    { recommendation(&comparison.recommendation, about, links, links.moves.clone()) }
+                    { recommendation(&comparison.recommendation, about, links) }
+                    { for comparison.moves.iter().map(|list| moves::steps(list, PAGE_SIZE)) }
                 </section>
             }
             <div class={classes!(has_both.then_some("cols2"), "placements")}>

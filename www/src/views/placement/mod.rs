@@ -2,11 +2,11 @@
 
 mod comparison;
 mod moves;
-mod scripts;
 
 use yew::prelude::*;
 
 use super::Page;
+use super::fixes::script_buttons;
 use crate::kit::how::About;
 use crate::kit::table::Applied;
 use crate::kit::{Shared, sends};
@@ -15,7 +15,6 @@ use crate::state::Action;
 use headroom::model::Plan;
 
 pub use comparison::placement;
-pub use moves::moves;
 
 /// A result in a few words, with its explanation and actions.
 fn result(title: &str, explanation: &str, actions: Html) -> Html {
@@ -41,14 +40,14 @@ fn preview(
 }
 
 /// The recommendation, with a button that previews it and links to further views.
-fn recommendation(shown: &Recommendation, about: &About, links: &Links, more: Html) -> Html {
+fn recommendation(shown: &Recommendation, about: &About, links: &Links) -> Html {
     let actions = html! {
         <>
             if let Some(moved) = &shown.moved {
                 <button type="button" class="primary" onclick={preview(&links.dispatch, about, moved)}>
                     { "Preview this change" }
                 </button>
-                { more }
+                { script_buttons(&shown.change, [&about.0, &moved.0], &links.dispatch) }
             }
             if shown.needs_other_fix {
                 { links.fixes.clone() }
@@ -63,7 +62,6 @@ fn recommendation(shown: &Recommendation, about: &About, links: &Links, more: Ht
 struct Links {
     dispatch: Callback<Action>,
     fixes: Html,
-    moves: Html,
     inventory: Html,
 }
 
@@ -72,12 +70,11 @@ impl Links {
         Links {
             dispatch: page.dispatch.clone(),
             fixes: button_link(page, "overview", "See all fixes"),
-            moves: button_link(page, "moves", "Steps and script"),
             inventory: button_link(page, "plan/vms", "Enter current hosts"),
         }
     }
 }
 
 fn button_link(page: Page<'_>, view: &'static str, text: &'static str) -> Html {
-    html! { <a class="button" href={format!("#/{view}")} onclick={page.on_link(view)}>{ text }</a> }
+    html! { <a class="button" href={page.href(view)} onclick={page.on_link(view)}>{ text }</a> }
 }

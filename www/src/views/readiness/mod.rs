@@ -38,11 +38,8 @@ impl From<Outcome> for Group {
     }
 }
 
-/// The view.
+/// The checklist.
 pub fn readiness(page: Page<'_>) -> Html {
-    if page.model.answers().is_none() {
-        return page.without_answers();
-    }
     html! { <Results plan={page.model.plan().clone()} dispatch={page.dispatch.clone()} /> }
 }
 

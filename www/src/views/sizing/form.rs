@@ -1,6 +1,6 @@
 //! The card with the inputs of the sizing calculator.
 
-use headroom::base::words::counted;
+use headroom::base::words::{counted, vms};
 use headroom::model::{Plan, PlatformId, Protection};
 use headroom::settings::choices::Choice;
 use headroom::sizing::{HYPERCONVERGED, STORAGE_KINDS};
@@ -9,13 +9,14 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::group::Group;
+use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, Spec, core_price_param, input_id};
 use super::request::{
     DEFAULT_STORAGE, HOST_SIZES, Inputs, PlatformChoice, Source, id, param, platform_choices,
     sample_rows,
 };
 use crate::ask::size::Number;
-use crate::kit::{Segment, segmented};
+use crate::kit::{Segment, Shared, segmented};
 use crate::views::start::inputs::{Errors, Input, host_memory};
 use crate::views::start::vm_rows;
 
@@ -31,27 +32,27 @@ const COMMON_PLATFORMS: [PlatformId; 6] = [
 
 struct Form<'a> {
     inputs: &'a Inputs,
-    cluster: Option<&'a Plan>,
+    inventory: &'a Inventory,
     errors: &'a Errors,
     onchange: &'a Callback<Inputs>,
 }
 
-/// The card. `cluster` is the open cluster, if it has VMs.
+/// The card.
 pub fn card(
     inputs: &Inputs,
-    cluster: Option<&Plan>,
+    inventory: &Inventory,
     errors: &Errors,
     onchange: &Callback<Inputs>,
 ) -> Html {
     let form = Form {
         inputs,
-        cluster,
+        inventory,
         errors,
         onchange,
     };
     html! {
         <section class="card stack sizing-inputs" aria-label="Inputs">
-            { form.vms() }{ form.host() }{ form.platforms() }{ form.target() }{ form.storage() }{ form.growth() }
+            { form.vms() }{ form.host() }{ form.platforms() }{ form.target() }{ form.numbers(&[Number::Ratio]) }{ form.storage() }{ form.growth() }
             <div>{ form.storage_details() }{ form.margins() }{ form.prices() }</div>
         </section>
     }
@@ -153,9 +154,19 @@ impl Form<'_> {
                 inputs.select(source)
             })
         };
-        let own = self.cluster.map(|_| ("This cluster", Source::Cluster));
+        let own = self
+            .inventory
+            .cluster
+            .as_ref()
+            .map(|_| ("This cluster", Source::Cluster));
+        let fleet = self
+            .inventory
+            .fleet
+            .first()
+            .map(|_| ("Clusters", Source::Fleet));
         let sources = own
             .into_iter()
+            .chain(fleet)
             .chain([("VM sizes", Source::Rows), ("Totals", Source::Totals)]);
         let is_sample = inputs.source == Source::Rows && inputs.rows == sample_rows();
         let exclude = Input::new(
@@ -169,17 +180,47 @@ impl Form<'_> {
                 <span class="label">{ "VMs" }if is_sample { <span class="soft">{ " (example values)" }</span> }</span>
                 { segmented("VMs", sources.map(segment)) }
                 { self.errors.message(id::SOURCE) }
+                if inputs.source == Source::Fleet {
+                    { self.clusters() }
+                }
                 if inputs.source == Source::Rows {
                     { vm_rows::table(&inputs.rows, self.errors, &self.edit(|inputs, rows| inputs.rows = rows)) }
                 }
                 <div class="sizing-fields">
-                    if inputs.source == Source::Cluster {
+                    if inputs.source.is_inventory() {
                         { exclude.for_text().placeholder("Such as test-*, old-db").labeled(self.errors) }
                     } else {
                         { self.numbers(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]) }
                     }
                 </div>
             </div>
+        }
+    }
+
+    fn clusters(&self) -> Html {
+        let is_selected = |number: &usize| self.inputs.clusters.contains(number);
+        let checkbox = |(number, plan): &(usize, Shared<Plan>)| {
+            let (number, checked) = (*number, is_selected(number));
+            let onchange = self.edit(move |inputs, _: Event| {
+                inputs.clusters.retain(|own| *own != number);
+                inputs.clusters.extend((!checked).then_some(number));
+            });
+            html! {
+                <label key={number} class="sizing-platform">
+                    <input type="checkbox" {checked} {onchange} />{ &plan.name }{ " " }<small class="end">{ vms(plan.vm_count()) }</small>
+                </label>
+            }
+        };
+        let (label, numbers) = match self.inventory.numbers() {
+            all if all.iter().all(is_selected) => ("Select none", Vec::new()),
+            all => ("Select all", all),
+        };
+        let onclick = self.edit(move |inputs, _| inputs.clusters.clone_from(&numbers));
+        html! {
+            <fieldset class="sizing-clusters" aria-label="Clusters to replace" aria-describedby={self.errors.message_id(id::SOURCE)}>
+                <div>{ for self.inventory.fleet.iter().map(checkbox) }</div>
+                <button type="button" class="plain" {onclick}>{ label }</button>
+            </fieldset>
         }
     }
 
@@ -217,7 +258,7 @@ impl Form<'_> {
 
     fn platforms(&self) -> Html {
         let is_selected = |key: &str| self.inputs.platforms.iter().any(|own| own == key);
-        let own = self.cluster.map(Plan::platform_key);
+        let own = self.inventory.cluster.as_deref().map(Plan::platform_key);
         let (listed, others): (Vec<_>, Vec<_>) = platform_choices().partition(|&(key, _)| {
             COMMON_PLATFORMS
                 .iter()
@@ -244,7 +285,7 @@ impl Form<'_> {
                 <legend class="label">{ "Platforms to compare" }</legend>
                 <div>{ for listed.into_iter().map(checkbox) }</div>
                 if !others.is_empty() {
-                    <select aria-label="Add another platform" onchange={add}>
+                    <select class="no-print" aria-label="Add another platform" onchange={add}>
                         <option value="" selected={true}>{ "Add another platform…" }</option>
                         <>{ for others.iter().map(option) }</>
                     </select>
@@ -338,12 +379,10 @@ impl Form<'_> {
 
     fn margins(&self) -> Html {
         use Number::{
-            Clock, CpuTarget, HostReserve, MaxUtilization, MemoryTarget, MinHosts, Ratio,
-            ReservedCores,
+            Clock, CpuTarget, HostReserve, MaxUtilization, MemoryTarget, MinHosts, ReservedCores,
         };
         let numbers = [
             Clock,
-            Ratio,
             ReservedCores,
             CpuTarget,
             MemoryTarget,

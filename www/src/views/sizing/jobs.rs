@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::request::PlatformChoice;
 use crate::ask::size::{HostCount, Number, Size};
 use crate::browser::worker::{Heard, ask_alone};
-use crate::kit::how::About;
 use crate::state::open::Refusal;
 
 /// The pause before a request starts. Canceling a running one ends its worker, which is too costly for each keystroke.
@@ -19,9 +18,8 @@ const DELAY_MS: u32 = 150;
 /// A request with its result.
 #[derive(PartialEq)]
 pub struct Finished {
-    request: Size,
-    source: Option<About>,
-    outcome: Result<HostCount, Refusal>,
+    pub request: Size,
+    pub outcome: Result<HostCount, Refusal>,
 }
 
 /// The latest result for each platform.
@@ -64,18 +62,12 @@ impl<'a> Column<'a> {
 
 impl Results {
     /// The state of each platform for these requests. With prices, the cheapest is first.
-    pub fn columns(
-        &self,
-        platforms: &[PlatformChoice],
-        requests: &[Size],
-        source: Option<&About>,
-    ) -> Vec<Column<'_>> {
+    pub fn columns(&self, platforms: &[PlatformChoice], requests: &[Size]) -> Vec<Column<'_>> {
         let has_price = |request: &Size| request.number(Number::CorePrice).is_some();
         let column = |&(platform, facts): &PlatformChoice| {
             let request = requests.iter().find(|request| request.platform == platform);
             let latest = request.and(self.0.iter().find(|one| one.request.platform == platform));
-            let is_current = latest
-                .is_some_and(|one| Some(&one.request) == request && one.source.as_ref() == source);
+            let is_current = latest.is_some_and(|one| Some(&one.request) == request);
             Column {
                 name: facts.name,
                 lacks_price: requests.iter().any(has_price) && !request.is_some_and(has_price),
@@ -93,8 +85,6 @@ impl Results {
 #[derive(Properties, PartialEq)]
 pub struct JobProps {
     pub request: Size,
-    /// The plan with the VMs, unless the request contains them.
-    pub source: Option<About>,
     pub on_result: Callback<Finished>,
 }
 
@@ -102,30 +92,22 @@ pub struct JobProps {
 #[component]
 pub fn Job(props: &JobProps) -> Html {
     let on_result = props.on_result.clone();
-    use_effect_with(
-        (props.request.clone(), props.source.clone()),
-        move |inputs| {
-            let (request, source) = inputs.clone();
-            let job = Rc::new(RefCell::new(None));
-            let started = job.clone();
-            let timer = Timeout::new(DELAY_MS, move || {
-                let plan = source.as_ref().map(|source| source.0.clone());
-                started.replace(Some(ask_alone(
-                    request.clone(),
-                    plan.as_ref(),
-                    move |heard| {
-                        if let Heard::Answer(outcome) = heard {
-                            on_result.emit(Finished {
-                                request: request.clone(),
-                                source: source.clone(),
-                                outcome: outcome.unwrap_or_else(|| Err(Refusal::unanswered())),
-                            });
-                        }
-                    },
-                )));
-            });
-            move || drop((timer, job))
-        },
-    );
+    use_effect_with(props.request.clone(), move |request| {
+        let request = request.clone();
+        let job = Rc::new(RefCell::new(None));
+        let started = job.clone();
+        let timer = Timeout::new(DELAY_MS, move || {
+            started.replace(Some(ask_alone(request.clone(), None, move |heard| {
+                if let Heard::Answer(outcome) = heard {
+                    on_result.emit(Finished {
+                        request: request.clone(),
+
+                        outcome: outcome.unwrap_or_else(|| Err(Refusal::unanswered())),
+                    });
+                }
+            })));
+        });
+        move || drop((timer, job))
+    });
     Html::default()
 }

@@ -3,8 +3,11 @@
 mod copy_link;
 mod form;
 mod group;
+mod inventory;
 mod jobs;
 mod numbers;
+mod option_tables;
+pub mod options;
 mod reasons;
 mod request;
 mod totals;
@@ -15,20 +18,43 @@ use super::Page;
 use crate::kit::how::About;
 use crate::state::{Action, Look};
 use copy_link::CopyLink;
+pub use inventory::Inventory;
 use jobs::{Job, Results};
+pub use option_tables::{option_assumptions, option_table, replacement};
 use request::{Inputs, Source};
 
 /// The sizing calculator.
 pub fn sizing(page: Page<'_>) -> Html {
-    let (model, plan) = (page.model, page.model.plan());
-    let cluster = (model.has_cluster() && !plan.vms.is_empty()).then(|| About(plan.clone()));
-    html! { <Calculator {cluster} look={model.look.clone()} dispatch={page.dispatch.clone()} /> }
+    let fleet = page.model.clusters.as_ref();
+    if fleet.is_some_and(|fleet| fleet.entries.is_empty()) {
+        return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
+    }
+    html! {
+        <Calculator inventory={Inventory::new(page.model)} report={fleet.map(|fleet| fleet.report.clone())}
+            look={page.model.look.clone()} dispatch={page.dispatch.clone()} />
+    }
+}
+
+/// Whether the open view sizes clusters of the fleet.
+pub fn is_about_fleet(page: Page<'_>) -> bool {
+    page.model.route().key == "size"
+        && Inputs::from_params(&page.model.look.params, &Inventory::new(page.model)).source
+            == Source::Fleet
+}
+
+/// The calculator with every cluster of the fleet selected.
+pub fn for_fleet() -> Look {
+    Look {
+        params: vec![("vms".to_owned(), "fleet".to_owned())],
+        ..Look::default().with_view("size")
+    }
 }
 
 #[derive(Properties, PartialEq)]
 struct CalculatorProps {
-    /// The open cluster, if it has VMs.
-    cluster: Option<About>,
+    inventory: Inventory,
+    /// The settings of the client report, if a fleet is open.
+    report: Option<Vec<(String, String)>>,
     look: Look,
     dispatch: Callback<Action>,
 }
@@ -37,13 +63,14 @@ struct CalculatorProps {
 fn Calculator(props: &CalculatorProps) -> Html {
     let results = use_reducer(Results::default);
     let has_reasons = use_mut_ref(|| false);
-    let cluster = props.cluster.as_ref().map(|cluster| &*cluster.0);
-    let inputs = Inputs::from_params(&props.look.params, cluster);
-    let source = props
+    let inventory = &props.inventory;
+    let inputs = Inputs::from_params(&props.look.params, inventory);
+    let source = inventory
         .cluster
         .clone()
+        .map(|plan| About(plan.0))
         .filter(|_| inputs.source == Source::Cluster);
-    let (requests, errors) = inputs.requests();
+    let (requests, errors) = inputs.requests(inventory);
     let onchange = {
         let look = props.look.clone();
         props.dispatch.reform(move |inputs: Inputs| {
@@ -56,20 +83,29 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let dispatcher = results.dispatcher();
     let on_result = Callback::from(move |result| dispatcher.dispatch(result));
     let job = |request: &crate::ask::size::Size| {
-        html! { <Job key={request.platform.clone()} request={request.clone()} source={source.clone()} on_result={&on_result} /> }
+        html! { <Job key={request.platform.clone()} request={request.clone()} on_result={&on_result} /> }
     };
-    let columns = results.columns(&inputs.known_platforms(), &requests, source.as_ref());
+    let columns = results.columns(&inputs.known_platforms(), &requests);
     // The reasons first appear together, so that one platform's do not push down another's.
     *has_reasons.borrow_mut() |= columns.iter().all(|column| column.outcome.is_some());
     let is_valid = errors.first().is_none();
-    let copy_link = html! {
-        <CopyLink params={inputs.params()} source={source.clone()} with_names={!inputs.exclusions().is_empty()}
-            disabled={!is_valid} dispatch={&props.dispatch} />
+    let add = options::add_to_report(&inputs, inventory, props.report.as_deref(), &props.dispatch);
+    let actions = html! {
+        <>
+            // A fleet is shared as a whole, from its table.
+            if inputs.source != Source::Fleet {
+                <CopyLink params={inputs.params()} {source} with_names={!inputs.exclusions().is_empty()}
+                    disabled={!is_valid} dispatch={&props.dispatch} />
+            }
+            if let Some(onclick) = add {
+                <button type="button" class="primary" disabled={!is_valid} {onclick}>{ "Add to report" }</button>
+            }
+        </>
     };
     html! {
         <div class="calc sizing">
-            { form::card(&inputs, cluster, &errors, &onchange) }
-            { totals::cards(&columns, is_valid, copy_link) }
+            { form::card(&inputs, inventory, &errors, &onchange) }
+            { totals::cards(&columns, is_valid, actions, &props.dispatch) }
             if is_valid && *has_reasons.borrow() {
                 { reasons::cards(&columns) }
             }

@@ -60,7 +60,7 @@ pub const SPECS: [Spec; 19] = [
     spec(Number::DriveSize, ["drivesize", "Drive size", "Optional"], Kind::Drive, [0.001, 500.0]),
     spec(Number::Reduction, ["reduction", "Data reduction", "Default"], Kind::Ratio, [1.0, 100.0]),
     spec(Number::StorageTarget, ["storagetarget", "Storage target", "Default"], Kind::Share, PERCENT),
-    spec(Number::Ratio, ["ratio", "vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
+    spec(Number::Ratio, ["ratio", "Maximum vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
     spec(Number::ReservedCores, ["reservedcores", "Reserved cores", "Default"], Kind::Whole, [0.0, 1e3]),
     spec(Number::CpuTarget, ["cputarget", "CPU load target", "Default"], Kind::Share, PERCENT),
     spec(Number::MemoryTarget, ["memorytarget", "Memory target", "Default"], Kind::Share, PERCENT),

@@ -11,8 +11,10 @@ use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
 use headroom::units::{Memory, Percent, parse_percent, shown};
 
+use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
 use crate::ask::size::{Number, Size};
+use crate::kit::Shared;
 use crate::state::{escape, unescape};
 use crate::views::start::inputs::{self, Errors};
 use crate::views::start::vm_rows::{self, ALL_ROWS, MAX_ROWS, Row};
@@ -61,14 +63,25 @@ pub fn platform_choices() -> impl Iterator<Item = PlatformChoice> {
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Source {
     Cluster,
+    /// The selected clusters of the fleet.
+    Fleet,
     Rows,
     Totals,
+}
+
+impl Source {
+    /// Whether the VMs are those of existing clusters.
+    pub fn is_inventory(self) -> bool {
+        matches!(self, Source::Cluster | Source::Fleet)
+    }
 }
 
 /// The inputs as texts.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Inputs {
     pub source: Source,
+    /// The positions of the selected clusters in the fleet.
+    pub clusters: Vec<usize>,
     pub rows: Vec<Row>,
     pub memory: String,
     pub cores: String,
@@ -85,9 +98,19 @@ pub struct Inputs {
 }
 
 impl Inputs {
-    /// The defaults. With a cluster, they are its VMs, platform and target, and a host like its largest.
-    fn new(cluster: Option<&Plan>) -> Inputs {
-        let hosts = || cluster.into_iter().flat_map(|plan| &plan.hosts);
+    /// The defaults. With clusters, they are their VMs, platforms and highest target, and a host like their largest.
+    fn new(inventory: &Inventory, prefers_fleet: bool) -> Inputs {
+        let (source, plans): (Source, Vec<&Plan>) = match &inventory.cluster {
+            Some(plan) if !prefers_fleet || inventory.fleet.is_empty() => {
+                (Source::Cluster, vec![plan])
+            }
+            _ if inventory.fleet.is_empty() => (Source::Rows, Vec::new()),
+            _ => (
+                Source::Fleet,
+                inventory.fleet.iter().map(|(_, plan)| &**plan).collect(),
+            ),
+        };
+        let hosts = || plans.iter().flat_map(|plan| &plan.hosts);
         let largest = hosts().map(|host| host.memory).max();
         let largest = largest.unwrap_or(Memory::from_gib(512)).gib().ceil() as u64;
         let memory = HOST_SIZES.into_iter().find(|gib| *gib >= largest);
@@ -100,13 +123,23 @@ impl Inputs {
                 .failure_unit
                 .is_none_or(|unit| unit == FailureUnit::Host)
         };
-        let failures = cluster
+        let failures = plans
+            .iter()
+            .copied()
             .filter(counts_hosts)
-            .map(|plan| PolicyInForce::of(plan).tolerate.value);
+            .map(|plan| PolicyInForce::of(plan).tolerate.value)
+            .max();
         let usual = PLATFORMS_WITHOUT_CLUSTER.map(|platform| platform.facts().key);
-        let platforms = cluster.map_or(usual.to_vec(), |plan| vec![plan.platform_key()]);
+        let platforms = if plans.is_empty() {
+            usual.to_vec()
+        } else {
+            let keys = platform_choices().map(|(key, _)| key);
+            keys.filter(|key| plans.iter().any(|plan| plan.platform_key() == *key))
+                .collect()
+        };
         Inputs {
-            source: cluster.map_or(Source::Rows, |_| Source::Cluster),
+            source,
+            clusters: inventory.numbers(),
             rows: sample_rows(),
             memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
             cores: cores.unwrap_or(32).to_string(),
@@ -121,12 +154,12 @@ impl Inputs {
     }
 
     /// Reads the parameters of an address. Missing ones get their defaults.
-    pub fn from_params(params: &[(String, String)], cluster: Option<&Plan>) -> Inputs {
+    pub fn from_params(params: &[(String, String)], inventory: &Inventory) -> Inputs {
         let param = |name: &str| {
             let found = params.iter().find(|(own, _)| own == name);
             found.map(|(_, value)| value.as_str())
         };
-        let mut inputs = Inputs::new(cluster);
+        let mut inputs = Inputs::new(inventory, param("vms") == Some("fleet"));
         for (name, text) in inputs.texts() {
             if let Some(value) = param(name) {
                 *text = unescape(value);
@@ -152,7 +185,12 @@ impl Inputs {
             None if param("rows").is_none() => {}
             None | Some("rows") => inputs.source = Source::Rows,
             Some("totals") => inputs.source = Source::Totals,
-            Some("cluster") if cluster.is_some() => {}
+            Some("fleet") if inventory.fleet.is_empty() => inputs.address_errors.add(
+                id::SOURCE,
+                "This address needs an export with several clusters, but none is open. Import it, or enter the VMs here.",
+            ),
+            Some("fleet") => inputs.read_clusters(param("clusters")),
+            Some("cluster") if inventory.cluster.is_some() => {}
             Some("cluster") => inputs.address_errors.add(
                 id::SOURCE,
                 "This address needs the VMs of a cluster, but none is open. Open the cluster, or enter the VMs here.",
@@ -196,7 +234,7 @@ impl Inputs {
             Number::TotalVms | Number::TotalVcpus | Number::TotalMemory => {
                 self.source == Source::Totals
             }
-            Number::TotalDisk | Number::TotalLoad => self.source != Source::Cluster,
+            Number::TotalDisk | Number::TotalLoad => !self.source.is_inventory(),
             _ => true,
         }
     }
@@ -205,9 +243,39 @@ impl Inputs {
     pub fn exclusions(&self) -> Vec<String> {
         let patterns = self.get(param::EXCLUDE).split(',').map(str::trim);
         patterns
-            .filter(|pattern| self.source == Source::Cluster && !pattern.is_empty())
+            .filter(|pattern| self.source.is_inventory() && !pattern.is_empty())
             .map(str::to_owned)
             .collect()
+    }
+
+    /// The clusters whose VMs are sized.
+    pub fn plans(&self, inventory: &Inventory) -> Vec<Shared<Plan>> {
+        let selected = inventory
+            .fleet
+            .iter()
+            .filter(|(number, _)| self.clusters.contains(number));
+        match self.source {
+            Source::Cluster => inventory.cluster.iter().cloned().collect(),
+            Source::Fleet => selected.map(|(_, plan)| plan.clone()).collect(),
+            Source::Rows | Source::Totals => Vec::new(),
+        }
+    }
+
+    fn read_clusters(&mut self, numbers: Option<&str>) {
+        let Some(numbers) = numbers else { return };
+        let known = std::mem::take(&mut self.clusters);
+        for text in unescape(numbers).split(',').filter(|text| !text.is_empty()) {
+            match text.parse().ok().filter(|number| known.contains(number)) {
+                Some(number) => self.clusters.push(number),
+                None => self.address_errors.add(
+                    id::SOURCE,
+                    format!(
+                        "There is no cluster number “{}” with VMs. Select the clusters again.",
+                        shown(text)
+                    ),
+                ),
+            }
+        }
     }
 
     fn read_platforms(&mut self, keys: &str) {
@@ -261,10 +329,15 @@ impl Inputs {
     pub fn params(&self) -> Vec<(String, String)> {
         let source = match self.source {
             Source::Cluster => "cluster",
+            Source::Fleet => "fleet",
             Source::Rows => "rows",
             Source::Totals => "totals",
         };
         let mut params = vec![("vms", source.to_owned())];
+        if self.source == Source::Fleet {
+            let numbers: Vec<String> = self.clusters.iter().map(usize::to_string).collect();
+            params.push(("clusters", numbers.join(",")));
+        }
         if self.source == Source::Rows || self.rows != sample_rows() {
             let rows = self
                 .rows
@@ -278,7 +351,7 @@ impl Inputs {
                 .texts()
                 .map(|(name, text)| (name, escape(text))),
         );
-        let is_used = |name: &str| name != param::EXCLUDE || self.source == Source::Cluster;
+        let is_used = |name: &str| name != param::EXCLUDE || self.source.is_inventory();
         let optional = self.optional.iter().filter(|(name, _)| is_used(name));
         params.extend(optional.map(|(name, text)| (name.as_str(), escape(text))));
         params
@@ -296,15 +369,21 @@ impl Inputs {
     }
 
     /// A request for each platform, or none and the errors.
-    pub fn requests(&self) -> (Vec<Size>, Errors) {
+    pub fn requests(&self, inventory: &Inventory) -> (Vec<Size>, Errors) {
         let mut errors = self.address_errors.clone();
-        let requests = self.parse(&mut errors).filter(|_| errors.first().is_none());
+        let requests = self
+            .parse(inventory, &mut errors)
+            .filter(|_| errors.first().is_none());
         (requests.unwrap_or_default(), errors)
     }
 
-    fn parse(&self, errors: &mut Errors) -> Option<Vec<Size>> {
+    fn parse(&self, inventory: &Inventory, errors: &mut Errors) -> Option<Vec<Size>> {
+        let clusters = self.plans(inventory);
+        if self.source == Source::Fleet && clusters.is_empty() {
+            errors.add(id::SOURCE, "Select at least one cluster.");
+        }
         let vms = match self.source {
-            Source::Cluster => None,
+            Source::Cluster | Source::Fleet => None,
             Source::Rows => Some(vm_rows::parse(&self.rows, None, errors)),
             Source::Totals => Some(Vec::new()),
         };
@@ -356,6 +435,7 @@ impl Inputs {
             }
             Some(Size {
                 vms: vms.clone(),
+                clusters: clusters.clone(),
                 platform: platform.to_owned(),
                 memory: memory?,
                 cores: cores?,
@@ -411,23 +491,51 @@ mod tests {
     use super::*;
     use crate::state::example;
 
-    fn read(address: &str, cluster: Option<&Plan>) -> Inputs {
+    fn read(address: &str, inventory: &Inventory) -> Inputs {
         let pairs = address.split('&').filter_map(|part| part.split_once('='));
         let params: Vec<_> = pairs
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .collect();
-        Inputs::from_params(&params, cluster)
+        Inputs::from_params(&params, inventory)
+    }
+
+    #[test]
+    fn a_fleet_is_sized_for_its_selected_clusters_and_its_highest_target() {
+        let cluster = |number: usize| {
+            let mut plan = example::plan();
+            plan.policy.tolerate = Some(number as u32);
+            (number, Shared::new(plan))
+        };
+        let inventory = Inventory {
+            cluster: None,
+            fleet: [1, 2, 4].map(cluster).into(),
+        };
+        let sized = |address| {
+            let (requests, errors) = read(address, &inventory).requests(&inventory);
+            assert_eq!(requests.is_empty(), errors.of(id::SOURCE).is_some());
+            requests
+                .first()
+                .map(|one| (one.clusters.len(), one.failures))
+        };
+        assert_eq!(sized(""), Some((3, 4)));
+        assert_eq!(sized("vms=fleet&clusters=4,1,4"), Some((2, 4)));
+        assert_eq!(sized("vms=fleet&clusters=1,3"), None);
+        assert_eq!(sized("vms=fleet&clusters="), None);
     }
 
     #[test]
     fn typed_inputs_survive_the_address_whatever_cluster_is_open() {
-        let mut inputs = Inputs::new(None);
+        let mut inputs = Inputs::new(&Inventory::default(), false);
         inputs.memory = "1,5 TiB & #é".to_owned();
         inputs.growth = "10%".to_owned();
         inputs.set("reduction", "1,5:1".to_owned());
         inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
-        for cluster in [None, Some(&example::plan())] {
-            assert_eq!(Inputs::from_params(&inputs.params(), cluster), inputs);
+        for cluster in [None, Some(Shared::new(example::plan()))] {
+            let inventory = Inventory {
+                cluster,
+                ..Inventory::default()
+            };
+            assert_eq!(Inputs::from_params(&inputs.params(), &inventory), inputs);
         }
     }
 
@@ -449,9 +557,11 @@ mod tests {
             ("vms=totals", "sizing-totalvms"),
             ("coreprice-proxmox-ve=x", "sizing-coreprice-proxmox-ve"),
             ("vms=cluster", id::SOURCE),
+            ("vms=fleet", id::SOURCE),
             ("rows=5:8", "size-1-vcpus"),
         ] {
-            let (requests, errors) = read(address, None).requests();
+            let inventory = Inventory::default();
+            let (requests, errors) = read(address, &inventory).requests(&inventory);
             assert_eq!(
                 (requests.len(), errors.first()),
                 (0, Some(input)),

@@ -5,9 +5,15 @@ use yew::prelude::*;
 
 use super::jobs::Column;
 use crate::ask::size::HostCount;
+use crate::state::Action;
 
 /// The cards below a line about the VMs. Warnings come before the counts that they qualify.
-pub fn cards(columns: &[Column<'_>], is_valid: bool, action: Html) -> Html {
+pub fn cards(
+    columns: &[Column<'_>],
+    is_valid: bool,
+    action: Html,
+    dispatch: &Callback<Action>,
+) -> Html {
     let pending = columns.iter().filter(|column| column.is_pending).count();
     let counts = || columns.iter().filter_map(Column::count);
     let line = match (is_valid, counts().next()) {
@@ -39,6 +45,7 @@ pub fn cards(columns: &[Column<'_>], is_valid: bool, action: Html) -> Html {
         card(
             column,
             (best.is_some() && rank(column) == best).then_some(badge),
+            dispatch,
         )
     };
     let warnings = counts().take(1).flat_map(|one| &one.warnings);
@@ -54,13 +61,9 @@ pub fn cards(columns: &[Column<'_>], is_valid: bool, action: Html) -> Html {
     }
 }
 
-fn card(column: &Column<'_>, badge: Option<&'static str>) -> Html {
+fn card(column: &Column<'_>, badge: Option<&'static str>, dispatch: &Callback<Action>) -> Html {
     let (total, reason, footer) = match column.outcome {
-        Some(Ok(one)) => (
-            total(one),
-            format!("Set by {}", one.set_by),
-            footer(column, one),
-        ),
+        Some(Ok(one)) => (total(one), one.set_by.clone(), footer(column, one)),
         Some(Err(_)) => (
             html! { "–" },
             "No result".to_owned(),
@@ -81,12 +84,33 @@ fn card(column: &Column<'_>, badge: Option<&'static str>) -> Html {
             <div class="sizing-figure"><p class="hero" key={column.count().map_or(0, |one| one.hosts)}>{ total }</p></div>
             <div class="sizing-reason"><p>{ reason }</p>if let Some(badge) = badge { <span class="pill info">{ badge }</span> }</div>
             <p class="sizing-used">{ footer }</p>
+            <div class="inline sizing-open no-print">{ open_buttons(column, dispatch) }</div>
         </section>
     }
 }
 
-fn total(one: &HostCount) -> Html {
-    let unit = match (one.hosts, one.clusters) {
+/// A button for each new cluster, which opens it as a plan.
+fn open_buttons(column: &Column<'_>, dispatch: &Callback<Action>) -> Html {
+    let plans = column.count().map_or(&[][..], |one| &one.clusters);
+    let buttons = (1..).zip(plans).map(|(number, plan)| {
+        let label = match plans.len() {
+            1 => "Open as a plan".to_owned(),
+            _ => format!("Open cluster {number}"),
+        };
+        let plan = plan.clone();
+        let onclick = dispatch.reform(move |_| Action::open((*plan).clone(), "the sizing as a plan"));
+        html! {
+            <button type="button" class="plain" aria-label={format!("{label}: {}", column.name)} disabled={column.is_pending} {onclick}>
+                { &label }
+            </button>
+        }
+    });
+    buttons.collect()
+}
+
+/// The number of hosts with its unit.
+pub fn total(one: &HostCount) -> Html {
+    let unit = match (one.hosts, one.clusters.len()) {
         (1, _) => "host".to_owned(),
         (_, 1) => "hosts".to_owned(),
         (_, clusters) => format!("hosts in {clusters} clusters"),

@@ -1,0 +1,136 @@
+// The journeys "Hand a client a report" and "Does patching fit in four hours?", and printed views.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { accessibilityProblems, appStarted, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { inOneLine, pdfPages } from './paper.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const upload = (page, name, text) => page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+
+/** Four clusters of three 128 GiB hosts, with VMs of 16 GiB. North cannot lose a host. */
+function fleet() {
+  const clusters = Object.entries({ North: 18, South: 9, West: 6, Lab: 3 });
+  const hosts = clusters.flatMap(([name]) => [0, 1, 2].map((host) => `${name},${name}-h${host},128,32`));
+  const vms = clusters.flatMap(([name, length]) => Array.from({ length }, (_, at) => `${name},${name}-vm${at},16,2,${name}-h${at % 3}`));
+  return ['Cluster,Host,Memory (GiB),Cores', ...hosts, '', 'Cluster,VM,Memory (GiB),vCPUs,Host', ...vms].join('\n');
+}
+
+async function assertUsable(page) {
+  for (const [width, colorScheme] of [[390, 'dark'], [1280, 'light']]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.emulateMedia({ colorScheme });
+    assert.deepEqual(await accessibilityProblems(page), []);
+    assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
+  }
+}
+
+/** Prints the view, checks that every page has the subject and the date, and returns the text. */
+async function print(page, subject) {
+  const pages = await pdfPages(page);
+  const date = await page.locator('.print-header p').getAttribute('data-date');
+  assert.match(date, /\d{4}/);
+  for (const one of pages) assert.ok(inOneLine([one]).includes(`${subject} ${date}`), one.text);
+  return inOneLine(pages);
+}
+
+test('three clusters are sized together and reported in six steps', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await upload(page, 'sites.csv', fleet());
+  await page.getByRole('dialog').locator('button.primary').click();
+  await page.getByRole('heading', { name: '1 of 4 clusters is not safe' }).waitFor();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export Markdown').click()]);
+  const markdown = await readFile(await file.path(), 'utf8');
+  for (const part of [/\| North \| Not safe \|.* 1\d\d% of N\S+ \| Add /, /Checks of North:\n\n.*\n.*\n\| Capacity \| Fail /, /After this change/]) assert.match(markdown, part);
+
+  const user = journey();
+  await user.click(button(page, 'Size a replacement'));
+  await user.click(page.getByRole('checkbox', { name: /^Lab/ }));
+  await user.click(page.getByRole('checkbox', { name: 'Proxmox VE' }));
+  await page.getByText('Hosts for 33 VMs with 528 GiB and 66 vCPUs').waitFor();
+  // 528 GiB need three hosts of 256 GiB, and one more may fail.
+  assert.deepEqual(await page.locator('.sizing-total .hero').allTextContents(), ['4 hosts', '4 hosts']);
+  await assertUsable(page);
+  await user.click(button(page, 'Add to report'));
+  await user.fill(page.getByLabel('Title'), '<b>Review</b> & plan');
+  await user.fill(page.getByLabel('Author'), 'Operations');
+  assert.equal(user.steps, 6);
+
+  await settled(page);
+  await assertUsable(page);
+  const text = await print(page, '<b>Review</b> & plan');
+  for (const part of [
+    /Prepared by Operations .* 1 of 4 clusters is not safe/,
+    /Lab Safe/,
+    /What to buy The recommended fixes add .* North needs a purchase/,
+    /Option 2: 4 hosts for North, South and West/,
+    /Clusters at risk North Not safe .* Recommended .* After this change/,
+    /To buy 4 hosts 4 hosts/,
+  ]) assert.match(text, part);
+  assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
+  assert.doesNotMatch(text, /Appendix|Calculating|Remove/);
+  assert.equal(await partOf(page, 'North').locator('.failure-picture').count(), 1);
+
+  await button(page, 'Remove Option 1').click();
+  await button(page, 'Add a replacement option').click();
+  await button(page, 'Select none').click();
+  await page.getByRole('alert').getByText('Select at least one cluster.').waitFor();
+  assert.equal(await button(page, 'Add to report').isDisabled(), true);
+  await page.getByRole('checkbox', { name: /^North/ }).check();
+  await button(page, 'Add to report').click();
+  await page.getByText(/^Option 2: 3 hosts for North \(/).waitFor();
+  await page.reload();
+  await appStarted(page);
+  await page.getByText(/^Option 1: 4 hosts for North, South and West \(Proxmox/).waitFor();
+  assert.equal(await page.getByLabel('Author').inputValue(), 'Operations');
+
+  await page.goBack();
+  await page.getByRole('button', { name: /^Open as a plan/ }).first().click();
+  await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
+  assert.match(await page.locator('header.top').innerText(), /New cluster on .*3 hosts · 18 VMs/s);
+  assert.deepEqual(problems, []);
+});
+
+test('an open cluster', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  const vms = Array.from({ length: 80 }, (_, at) => ({ name: `app-${at}-x`, memoryMib: 8192, vcpus: 2 }));
+  const hosts = [{ name: 'hv1', count: 8, memoryMib: 262_144, cores: 32 }];
+  await upload(page, 'plan.json', JSON.stringify({ format: 'headroom-plan', version: 1, name: 'Depot', platform: 'hyper-v-2022', hosts, vms }));
+  await verdictOf(page).waitFor();
+
+  await t.test('has its four-hour window checked in three steps', async () => {
+    const user = journey();
+    await user.click(page.getByRole('link', { name: /^Migration How long/ }));
+    await user.click(page.getByRole('link', { name: 'Patch window', exact: true }));
+    await user.click(button(page, '4 h'));
+    assert.equal(user.steps, 3);
+    // Eight patches of 30 minutes leave no time for the migrations.
+    const lead = page.locator('#view h2').first();
+    await lead.getByText(/^Does not fit in 4 h\. It takes about 4\.\d h\.$/).waitFor();
+    await page.getByText('Use 2 windows.').waitFor();
+    await assertUsable(page);
+    assert.match(await print(page, 'Depot'), /Host patch time in minutes/);
+    const faster = page.getByRole('button', { name: /^Patch \d hosts per wave/ });
+    const [, promised] = (await faster.innerText()).split(': ');
+    await faster.click();
+    await lead.getByText(`Fits in 4 h. It takes about ${promised}.`).waitFor();
+  });
+
+  await t.test('is printed with its inputs, column headers and every VM', async () => {
+    await openView(page, 'plan/vms');
+    const inventory = await print(page, 'Depot');
+    assert.match(inventory, /Name Count Memory vCPUs Runs on/);
+    assert.deepEqual(vms.filter(({ name }) => !inventory.includes(name)), []);
+    await openView(page, 'calculator');
+    assert.match(await print(page, 'Depot'), /Link speed[^.]{0,12} 10\b/);
+    await openView(page, 'size');
+    const sizing = await print(page, 'Depot');
+    for (const part of [/Hosts for 80 VMs with 640 GiB/, /Must survive the failure of 1 host/, /Storage Default/]) assert.match(sizing, part);
+  });
+
+  await t.test('has its sizing in its own report', async () => {
+    await button(page, 'Add to report').click();
+    await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 4 hosts' }).waitFor();
+  });
+  assert.deepEqual(problems, []);
+});

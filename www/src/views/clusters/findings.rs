@@ -1,0 +1,197 @@
+//! The tables and sentences that the client report and the Markdown export share.
+
+use headroom::base::sorting::sort_by_key;
+use headroom::base::words::{counted, list, verb};
+use headroom::report::blocks::{Cell, Table};
+use headroom::units::{Memory, count};
+use headroom::{Check, CheckState, SummaryStatus};
+
+use crate::ask::fleet::NextStep;
+use crate::report::grouped::grouped;
+use crate::state::Clusters;
+use crate::state::fleet::table::risk;
+use crate::state::fleet::{Advice, Entry};
+
+/// The most clusters that a summary sentence names.
+pub const MAX_NAMES: usize = 6;
+
+/// Whether every cluster has its status and its next step.
+pub fn is_complete(clusters: &Clusters) -> bool {
+    clusters.pending() == 0 && clusters.unadvised().is_empty()
+}
+
+/// Every cluster, highest risk first.
+pub fn by_risk(clusters: &Clusters) -> Vec<&Entry> {
+    let mut entries: Vec<&Entry> = clusters.entries.iter().map(|entry| &**entry).collect();
+    sort_by_key(&mut entries, |entry| risk(entry));
+    entries
+}
+
+/// The recommended fix, if the cluster needs one and one was found.
+pub fn fix(entry: &Entry) -> Option<&NextStep> {
+    match &entry.advice {
+        Advice::Fix(step) if entry.needs_fix() => Some(step),
+        _ => None,
+    }
+}
+
+/// The next step in a few words. `None` while it is being calculated.
+pub fn next_step(entry: &Entry) -> Option<String> {
+    let row = entry.row()?;
+    Some(match (entry.status(), &entry.advice) {
+        (None, _) => "Complete the inventory".to_owned(),
+        (Some(SummaryStatus::NotApplicable), _) if row.vm_count == 0 => {
+            "Review the inventory".to_owned()
+        }
+        (Some(SummaryStatus::NotApplicable), _) => "Review this host".to_owned(),
+        (Some(SummaryStatus::Safe | SummaryStatus::Tight), _) => match row.verified_headroom {
+            Some((vms @ 1.., size)) => format!(
+                "Capacity for {} of {}",
+                counted(vms.into(), "more VM", "more VMs"),
+                size.memory
+            ),
+            _ => "Review before adding VMs".to_owned(),
+        },
+        (_, Advice::Pending) => return None,
+        (_, Advice::NoFix) => "Review the checks".to_owned(),
+        (_, Advice::Fix(step)) => step.title.clone(),
+    })
+}
+
+/// The status, the size, the memory use and the next step of each cluster.
+pub fn overview(clusters: &Clusters) -> Table {
+    let row = |entry: &Entry| {
+        let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
+        let platform = entry
+            .plan
+            .as_ref()
+            .map_or("–", |plan| plan.platform_facts().name);
+        let memory = rating.utilization.map_or("–".to_owned(), |percent| {
+            format!("{percent}% of N+{}", rating.target)
+        });
+        let texts = [
+            entry.name.clone(),
+            platform.to_owned(),
+            count(row.host_count),
+            count(row.vm_count),
+            memory,
+            next_step(entry)?,
+        ];
+        let mut cells = texts.map(Cell::from).to_vec();
+        cells.insert(1, Cell::toned(row.label(), row.status));
+        Some(cells)
+    };
+    let heads = [
+        "Cluster",
+        "Status",
+        "Platform",
+        "Hosts",
+        "VMs",
+        "Memory in use",
+        "Next step",
+    ];
+    Table::new(
+        "Clusters and next steps",
+        heads,
+        by_risk(clusters).into_iter().filter_map(row),
+    )
+}
+
+fn checks_of(entry: &Entry) -> &[Check] {
+    entry
+        .row()
+        .and_then(|row| row.summary.as_ref())
+        .map_or(&[], |summary| &summary.checks)
+}
+
+/// A table of checks for each assessed cluster.
+pub fn checks(clusters: &Clusters) -> impl Iterator<Item = Table> {
+    let row = |check: &Check| {
+        vec![
+            check.label().to_owned(),
+            check.state_label().to_owned(),
+            check.reason(),
+        ]
+    };
+    let tables = by_risk(clusters).into_iter().map(move |entry| {
+        Table::new(
+            format!("Checks of {}", entry.name),
+            ["Check", "Result", "Finding"],
+            checks_of(entry).iter().map(row),
+        )
+    });
+    tables.filter(|table| !table.rows.is_empty())
+}
+
+/// The hardware that the recommended fixes take, and the clusters that may need more.
+pub fn purchases(clusters: &Clusters) -> Vec<String> {
+    let entries = by_risk(clusters);
+    let added = || {
+        entries
+            .iter()
+            .filter_map(|entry| fix(entry))
+            .map(|step| step.added)
+    };
+    let hosts: u64 = added().map(|(hosts, _)| hosts).sum();
+    let memory = added().fold(Memory::ZERO, |sum, (_, memory)| sum.plus(memory));
+    let names = |include: fn(&Entry) -> bool| {
+        let names: Vec<_> = entries
+            .iter()
+            .filter(|entry| include(entry))
+            .map(|entry| &entry.name)
+            .collect();
+        (!names.is_empty()).then(|| (list(&names, MAX_NAMES), names.len() as u64))
+    };
+    let total = match hosts {
+        _ if added().next().is_none() => {
+            "No hardware is recommended for today's clusters.".to_owned()
+        }
+        0 if memory == Memory::ZERO => {
+            "The recommended fixes add no hosts and no memory.".to_owned()
+        }
+        0 => format!("The recommended fixes add {memory} of memory to existing hosts."),
+        _ => format!(
+            "The recommended fixes add {}. Installed memory grows by {memory} in total.",
+            counted(hosts, "host", "hosts")
+        ),
+    };
+    let buyers = names(|entry| fix(entry).is_some_and(|step| step.is_purchase));
+    let buyers =
+        buyers.map(|(names, number)| format!("{names} {} a purchase.", verb(number, "need")));
+    let open = names(|entry| {
+        entry.status().is_none()
+            || entry.needs_fix() && !fix(entry).is_some_and(|step| step.is_complete)
+    });
+    let open = open.map(|(names, _)| {
+        format!("No complete fix is confirmed for {names}, so the total may be higher.")
+    });
+    [total].into_iter().chain(buyers).chain(open).collect()
+}
+
+/// What the statuses rest on, with each sentence once.
+pub fn assumptions(clusters: &Clusters) -> Vec<String> {
+    let entries = by_risk(clusters);
+    let edited = "The inventory was edited after the import.".to_owned();
+    let assumed = entries.iter().flat_map(|entry| {
+        let assumed = checks_of(entry)
+            .iter()
+            .filter(|check| check.state == CheckState::Assumed);
+        let spread = entry
+            .rating
+            .as_ref()
+            .and_then(|rating| rating.assumed_placement.as_ref());
+        let sentences = assumed
+            .map(|check| &check.finding)
+            .chain(spread)
+            .chain(entry.is_edited().then_some(&edited));
+        sentences.map(|text| (&entry.name, text))
+    });
+    let method = [
+        format!("The inventory comes from {}. VMs restart only within their own cluster.", clusters.what),
+        "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can still be unsafe, because each VM must fit on one host.".to_owned(),
+    ];
+    method
+        .into_iter()
+        .chain(grouped(assumed, entries.len()))
+        .collect()
+}

@@ -1,0 +1,32 @@
+//! The header of every printed page, with the subject and the date.
+
+use yew::prelude::*;
+
+use super::routes::Section;
+use super::sheets::use_today;
+use super::{Page, clusters, sizing};
+
+/// The header for the open view.
+pub fn print_header(page: Page<'_>) -> Html {
+    let (model, route) = (page.model, page.model.route());
+    let is_about_fleet = route.section == Section::Fleet || sizing::is_about_fleet(page);
+    let subject = match model.clusters.as_ref().filter(|_| is_about_fleet) {
+        Some(fleet) => clusters::report_title(fleet),
+        None if !model.has_cluster() || route.section == Section::Start => "Headroom".to_owned(),
+        None if model.plan().name.trim().is_empty() => "Unnamed cluster".to_owned(),
+        None => model.plan().name.clone(),
+    };
+    html! { <Header {subject} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct HeaderProps {
+    subject: String,
+}
+
+/// The print style sheet shows the attributes.
+#[component]
+fn Header(props: &HeaderProps) -> Html {
+    let today = use_today();
+    html! { <div class="print-header"><p data-subject={props.subject.clone()} data-date={today} /></div> }
+}
