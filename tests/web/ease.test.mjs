@@ -169,7 +169,6 @@ test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) =
       .filter((element) => element.tabIndex >= 0 && !element.disabled && element.checkVisibility()).length));
   for (const [view, group] of [
     ['hosts', '.tabs'],
-    ['hosts', 'nav.seg'],
     ['hosts', '[data-arrows]:has([data-host])'],
     ['plan', '.row-heads'],
     ['plan/vms', '.rows'],

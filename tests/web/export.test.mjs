@@ -167,7 +167,7 @@ test('the summary has one page, the details at most four, and the appendices eve
   assert.ok(pages.length >= 4 && pages.length <= 24, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
-  for (const heading of ['Simulate', 'All combinations', 'Outage time', 'Growth', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed']) {
+  for (const heading of ['Simulate', 'Add VMs', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed']) {
     assert.ok(text.includes(`Appendix: ${heading}`), heading);
   }
   const figures = [

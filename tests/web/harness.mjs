@@ -204,7 +204,7 @@ export const settled = (page) =>
     { timeout: 60_000 },
   );
 
-/** The section, tab and sub-view of each route. */
+/** The section and tab of each route. */
 export const ROUTES = {
   overview: ['Overview'],
   hosts: ['Failover', 'Simulate'],

@@ -37,7 +37,6 @@ async function print(page, subject) {
 test('three clusters are sized together and reported in six steps', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   await upload(page, 'sites.csv', fleet());
-  await page.getByRole('dialog').locator('button.primary').click();
   await page.getByRole('heading', { name: '1 of 4 clusters is not safe' }).waitFor();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export Markdown').click()]);
   const markdown = await readFile(await file.path(), 'utf8');
@@ -62,6 +61,7 @@ test('three clusters are sized together and reported in six steps', async (t) =>
   for (const part of [
     /Prepared by Operations .* 1 of 4 clusters is not safe/,
     /Lab Safe/,
+    /does not name the platform/,
     /What to buy The recommended fixes add .* North needs a purchase/,
     /Option 2: 4 hosts for North, South and West/,
     /Clusters at risk North Not safe .* Recommended .* After this change/,
@@ -73,6 +73,7 @@ test('three clusters are sized together and reported in six steps', async (t) =>
 
   await button(page, 'Remove Option 1').click();
   await button(page, 'Add a replacement option').click();
+  await button(page, 'Select all').click();
   await button(page, 'Select none').click();
   await page.getByRole('alert').getByText('Select at least one cluster.').waitFor();
   assert.equal(await button(page, 'Add to report').isDisabled(), true);

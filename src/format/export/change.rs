@@ -3,12 +3,13 @@
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
 use super::{Exported, commands, file_name, from_analysis, steps};
-use crate::advice::moves::moves_towards;
+use crate::advice::moves::{Advice, Moves, moves_towards};
 use crate::advice::next::Action;
 use crate::analysis::Analysis;
-use crate::assess::assess;
+use crate::assess::{Answers, assess};
 use crate::cluster::{HostIndex, Placement};
 use crate::model::{HostState, Plan, VmGroup};
+use crate::report::moves::{MoveRow, moves as describe_moves};
 use crate::settings::Effort;
 use crate::what_if::WhatIf;
 
@@ -70,17 +71,7 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
 /// # Ok::<(), &str>(())
 /// ```
 pub fn moves_between(today: &Plan, proposed: &Plan) -> Option<Exported> {
-    let start = before_moves(today, proposed);
-    let answers = assess(&start, Effort::INTERACTIVE).answers?;
-    let cluster = &answers.cluster;
-    let mut target = Placement::given(cluster);
-    for (vm, (group, member)) in cluster.vms.iter().zip(members(proposed)) {
-        let host = group.current_host(member);
-        if let Some((unit, host)) = vm.unit.zip(host.and_then(|host| start.host_called(host))) {
-            target.0[unit] = Some(HostIndex(host));
-        }
-    }
-    let moves = moves_towards(cluster, &target, &answers.migration)?;
+    let (start, answers, moves) = sequence(today, proposed)?;
     if moves.steps.is_empty() && moves.stuck.is_empty() {
         return None;
     }
@@ -95,6 +86,30 @@ pub fn moves_between(today: &Plan, proposed: &Plan) -> Option<Exported> {
         media_type: "text/plain;charset=utf-8",
         text: script.text_for(today),
     })
+}
+
+/// The steps of [`moves_between`], in order. `None`: not every VM can reach its host.
+#[doc(hidden)]
+pub fn ordered_moves(today: &Plan, proposed: &Plan) -> Option<Vec<MoveRow>> {
+    let (_, answers, moves) = sequence(today, proposed)?;
+    let is_complete = moves.stuck.is_empty();
+    is_complete.then(|| describe_moves(&answers.cluster, &Advice::Moves(moves)).rows)
+}
+
+/// The plan in which the moves start, its assessment, and the moves.
+fn sequence(today: &Plan, proposed: &Plan) -> Option<(Plan, Answers, Moves)> {
+    let start = before_moves(today, proposed);
+    let answers = assess(&start, Effort::INTERACTIVE).answers?;
+    let cluster = &answers.cluster;
+    let mut target = Placement::given(cluster);
+    for (vm, (group, member)) in cluster.vms.iter().zip(members(proposed)) {
+        let host = group.current_host(member);
+        if let Some((unit, host)) = vm.unit.zip(host.and_then(|host| start.host_called(host))) {
+            target.0[unit] = Some(HostIndex(host));
+        }
+    }
+    let moves = moves_towards(cluster, &target, &answers.migration)?;
+    Some((start, answers, moves))
 }
 
 /// The script that installs the restart preferences that `proposed` needs once its other changes are made.

@@ -64,23 +64,20 @@ fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: Entry) -> Ht
 }
 
 /// A row of links that is one stop of the Tab key. Arrow keys move within it.
-fn tabs(
-    page: Page<'_>,
-    (label, class): (&'static str, &'static str),
-    entries: Vec<(&'static str, &'static str, bool)>,
-) -> Html {
-    if entries.len() < 2 {
+fn tabs(page: Page<'_>, current: &Route) -> Html {
+    if current.section.routes().count() < 2 {
         return Html::default();
     }
-    let tab = |(key, name, is_current): (&'static str, &'static str, bool)| {
+    let tab = |route: &Route| {
+        let (key, name, is_current) = (route.key, route.title, route.key == current.key);
         html! {
             <a href={page.href(key)} aria-current={is_current.then_some("page")} tabindex={stop(is_current)}
                 onclick={page.on_link(key)}>{ name }</a>
         }
     };
     html! {
-        <nav {class} aria-label={label} data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
-            { for entries.into_iter().map(tab) }
+        <nav class="tabs" aria-label="Tabs" data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
+            { for current.section.routes().map(tab) }
         </nav>
     }
 }
@@ -90,20 +87,13 @@ fn heading(page: Page<'_>, current: &'static Route) -> Html {
         return Html::default();
     };
     let has_tabs = page.model.has_cluster() && current.section != Section::Start;
-    let siblings = || current.section.routes().filter(move |_| has_tabs);
-    let mut of_section: Vec<_> = siblings()
-        .map(|route| (route.key, route.tab, route.tab == current.tab))
-        .collect();
-    of_section.dedup_by_key(|(_, tab, _)| *tab);
-    let of_tab = siblings()
-        .filter(|route| route.tab == current.tab)
-        .map(|route| (route.key, route.title, route.key == current.key));
     html! {
         <div class="view-heading">
             <h1>{ title }</h1>
             <p class="soft">{ line }</p>
-            { tabs(page, ("Tabs", "tabs"), of_section) }
-            { tabs(page, ("Views of this tab", "seg"), of_tab.collect()) }
+            if has_tabs {
+                { tabs(page, current) }
+            }
         </div>
     }
 }

@@ -9,7 +9,7 @@ use crate::browser::page;
 use crate::kit::{Icon, sends};
 use crate::page::{Opened, Page};
 use crate::plan::menu::PlanMenu;
-use crate::state::{Action, Model};
+use crate::state::{Action, Model, Subject};
 use crate::views::routes::Section;
 use crate::views::verdict;
 
@@ -24,12 +24,15 @@ pub fn cluster_name(model: &Model) -> String {
 /// The bar.
 pub fn bar(page: Page<'_>) -> Html {
     let (model, dispatch) = (page.model, page.dispatch);
-    let section = model.route().section;
+    let section = match model.subject() {
+        Subject::Fleet => Section::Fleet,
+        _ => model.route().section,
+    };
     let is_about_cluster =
         model.has_cluster() && !matches!(section, Section::Fleet | Section::Start);
     let name = if is_about_cluster {
         cluster_name(model)
-    } else if section == Section::Fleet {
+    } else if model.route().section == Section::Fleet {
         "All clusters".to_owned()
     } else {
         "Menu".to_owned()
@@ -37,7 +40,7 @@ pub fn bar(page: Page<'_>) -> Html {
     html! {
         <header class="top">
             <button type="button" class="skip" onclick={|_| { page::focus("answers"); }}>{ "Skip to the content" }</button>
-            if model.clusters.is_some() && section != Section::Fleet {
+            if model.clusters.is_some() && model.route().section != Section::Fleet {
                 <a class="up" href={page.href("clusters")} onclick={page.on_link("clusters")} aria-label="All clusters">
                     { Icon::Clusters.html() }<span>{ "All clusters" }</span>{ Icon::Chevron.html() }
                 </a>

@@ -5,11 +5,13 @@
 
 use headroom::advice::next::step::Cost;
 use headroom::base::problem::Problem;
+use headroom::format::export::ordered_moves;
 use headroom::format::import::{
     ClusterOpened, Each, Gathered, Options, each_of, gather, open_each, plans_in,
 };
 use headroom::format::report::fleet::row;
 use headroom::model::Plan;
+use headroom::report::blocks::Table;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom::report::utilization::Utilization;
 use headroom::units::Memory;
@@ -200,6 +202,8 @@ pub struct NextStep {
     pub added: (u64, Memory),
     /// The fix and its main alternatives, without their plans.
     pub fixes: Shared<Fixes>,
+    /// Every move in order, if the fix only summarizes them.
+    pub moves: Option<Shared<Table>>,
 }
 
 /// Finds the next step for the plan of one cluster.
@@ -226,6 +230,21 @@ impl Ask for Advise {
                 .map(|host| host.memory.times(host.count.into()));
             groups.fold(Memory::ZERO, Memory::plus)
         };
+        let moves = best
+            .change
+            .is_unordered
+            .then(|| ordered_moves(today, &action.plan));
+        let moves = moves.flatten().map(|steps| {
+            let rows = steps
+                .into_iter()
+                .map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
+            let caption = format!("Moves in {}, in order", today.name);
+            Shared::new(Table::new(
+                caption,
+                ["Step", "VM", "From", "To", "Downtime"],
+                rows,
+            ))
+        });
         (!best.is_optional).then(|| NextStep {
             title: best.change.title,
             is_free: best.is_free,
@@ -236,6 +255,7 @@ impl Ask for Advise {
                 installed(&action.plan).minus(installed(today)),
             ),
             fixes: Shared::new(fixes),
+            moves,
         })
     }
 }

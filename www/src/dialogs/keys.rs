@@ -30,7 +30,7 @@ const OTHERS: [(&str, &str); 13] = [
 /// The list of keys.
 pub fn keys(on_close: Callback<()>) -> Html {
     let views = ROUTES.iter().filter_map(|route| {
-        let mut place = vec![route.section.entry().0, route.tab, route.title];
+        let mut place = vec![route.section.entry().0, route.title];
         place.dedup();
         let keys = format!("G, then {}", route.letter?.to_uppercase());
         Some((keys, place.join(" › ")))

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::inputs::Inputs;
 use super::layout::details;
-use super::row::{BriefRow, GroupRow, brief_row, summary_headers};
+use super::printed_rows::PrintedRows;
+use super::row::{BriefRow, GroupRow, summary_headers};
 use crate::browser::grid;
-use crate::browser::listen;
 use crate::browser::page::{focus_soon, follow_arrows};
 use crate::kit::window::use_window;
 use crate::kit::{Card, Icon, sends, stop};
@@ -36,7 +36,6 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     let found = found(&inputs.plan, groups, &wanted);
     let number = groups.len(&inputs.plan);
     let window = use_window(found.len());
-    let is_printing = use_is_printing();
     let rows = use_node_ref();
     {
         let rows = rows.clone();
@@ -112,14 +111,14 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
             if !found.is_empty() {
                 { heads(groups, window.scrolls(), &inputs.dispatch) }
             }
-            <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"), window.flies().then_some("flies"), is_printing.then_some("no-print"))} onscroll={window.onscroll()}
+            if window.scrolls() {
+                <PrintedRows {groups} rows={found.clone()} inputs={inputs.clone()} />
+            }
+            <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"), window.flies().then_some("flies"))} onscroll={window.onscroll()}
                 onkeydown={|event: KeyboardEvent| grid::follow_key(&event)}
                 onfocusin={|event: FocusEvent| grid::enter(&event)}>
                 { window.draw(row) }
             </div>
-            if is_printing {
-                <div class="print-only">{ for found.iter().map(|&at| brief_row(groups, at, inputs)) }</div>
-            }
             <div class="table-foot no-print">
                 <button type="button" onclick={add}>{ Icon::Add.html() }{ one }</button>
                 if found.len() > 1 {
@@ -129,21 +128,6 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
             </div>
         </Card>
     }
-}
-
-/// Whether the page is being printed. Paper needs every row, and not only those in sight.
-#[hook]
-fn use_is_printing() -> bool {
-    let is_printing = use_state_eq(|| false);
-    let (start, end) = (is_printing.setter(), is_printing.setter());
-    use_effect_with((), move |()| {
-        let listeners = (
-            listen::printing(move || start.set(true)),
-            listen::printed(move || end.set(false)),
-        );
-        move || drop(listeners)
-    });
-    *is_printing
 }
 
 /// The title of a table, and the sums of its memory and CPU columns.

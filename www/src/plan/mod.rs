@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `layout` | Which card contains a setting, and which fields apply to a plan |
 //! | `field`, `field_list` | One input, and a list of inputs with the rare ones folded |
-//! | `groups`, `row` | The host and VM tables |
+//! | `groups`, `row`, `printed_rows` | The host and VM tables |
 //! | `settings`, `notes`, `affinity` | The other tabs |
 //! | `search`, `targets` | The ways to a field from a search, a problem or a check |
 
@@ -17,6 +17,7 @@ mod layout;
 pub mod menu;
 mod notes;
 pub mod platform;
+mod printed_rows;
 mod row;
 mod search;
 mod settings;

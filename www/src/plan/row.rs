@@ -26,11 +26,16 @@ pub fn summary_headers(groups: Groups) -> [&'static str; 3] {
     }
 }
 
-fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
-    let texts = match groups {
+/// The cells below [`summary_headers`].
+pub fn summary_texts(groups: Groups, at: usize, plan: &Plan) -> Option<[String; 3]> {
+    match groups {
         Groups::Hosts => plan.hosts.get(at).map(|host| host_summary(plan, at, host)),
         Groups::Vms => plan.vms.get(at).map(|vm| vm_summary(plan, vm)),
-    };
+    }
+}
+
+fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
+    let texts = summary_texts(groups, at, plan);
     let cell = |text: String| {
         html! { <span class="row-fact">{ if text.is_empty() { "–".to_owned() } else { text } }</span> }
     };
@@ -177,11 +182,7 @@ fn name_of(groups: Groups, at: usize, plan: &Plan) -> (&'static str, String) {
 /// A row as plain text, which is faster to render while the table scrolls.
 #[component]
 pub fn BriefRow(props: &GroupRowProps) -> Html {
-    brief_row(props.groups, props.at, &props.inputs)
-}
-
-/// The same without a component, so that all rows render in one pass before printing.
-pub fn brief_row(groups: Groups, at: usize, inputs: &Inputs) -> Html {
+    let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
     let (kind, name) = name_of(groups, at, &inputs.plan);
     let column = |path: Path| {
         let field = groups.field(at, path);

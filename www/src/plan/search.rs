@@ -36,7 +36,7 @@ fn all_settings(plan: &Plan) -> Vec<Hit> {
             Target::Field(field) => route_of(field),
             Target::View(view) => view,
         };
-        let tab = routes::find(view).map_or("", |route| route.tab);
+        let tab = routes::find(view).map_or("", |route| route.title);
         let place = format!("{tab} › {card}");
         Hit {
             field,

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use headroom::base::words::{capitalised, counted, list, vms};
+use headroom::format::export::ordered_moves;
 use headroom::model::bounds::{MAX_HOSTS, MAX_VMS};
 use headroom::model::{CheckKind, HostGroup, HostState, Plan, VmGroup, Witness, member_name};
 use headroom::readiness::Level;
@@ -44,6 +45,8 @@ pub struct Change {
     pub lines: Vec<Line>,
     /// Whether VMs move from a known host.
     pub has_moves: bool,
+    /// Whether the lines summarize the moves by host, and do not give their order.
+    pub is_unordered: bool,
     /// Whether VMs get restart preferences.
     pub has_preferences: bool,
 }
@@ -83,6 +86,7 @@ impl Change {
             plans: [today, proposed],
             actions: Vec::new(),
             lines: Vec::new(),
+            is_unordered: false,
         };
         let shared = shared_vms(today, proposed);
         parts.hosts();
@@ -95,6 +99,7 @@ impl Change {
             title: title(parts.actions),
             lines: parts.lines,
             has_moves,
+            is_unordered: parts.is_unordered,
             has_preferences,
         }
     }
@@ -209,6 +214,7 @@ struct Parts<'a> {
     /// Lowercase phrases for the title.
     actions: Vec<String>,
     lines: Vec<Line>,
+    is_unordered: bool,
 }
 
 impl Parts<'_> {
@@ -408,7 +414,30 @@ impl Parts<'_> {
         if placed > 0 {
             self.action(format!("assign {} to hosts", vms(placed)));
         }
-        self.grouped(routes, ["more move", "more moves"]);
+        // One move may free the capacity for another, so a list that can be followed by hand is in order.
+        let has_order = routes.len() > 1;
+        let steps = (has_order && moved <= MAX_LINES as u64).then(|| {
+            let [today, proposed] = self.plans;
+            ordered_moves(
+                &Plan {
+                    host_labels: proposed.host_labels,
+                    ..today.clone()
+                },
+                proposed,
+            )
+        });
+        if let Some(steps) = steps
+            .flatten()
+            .filter(|steps| (1..=MAX_LINES).contains(&steps.len()))
+        {
+            self.lines.extend(steps.into_iter().map(|step| Line {
+                subject: step.vm,
+                detail: format!("{} → {}", step.from, step.to),
+            }));
+        } else {
+            self.grouped(routes, ["more move", "more moves"]);
+            self.is_unordered = has_order;
+        }
         moved > 0
     }
 

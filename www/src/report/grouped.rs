@@ -1,5 +1,6 @@
 //! States a sentence once if it applies to several clusters or options.
 
+use headroom::base::sorting::sort_by_key;
 use headroom::base::words::list;
 
 /// Each distinct sentence, after the names of its subjects unless it applies to all `total` of them.
@@ -14,6 +15,7 @@ pub fn grouped<'a>(
             None => groups.push((sentence, vec![subject])),
         }
     }
+    sort_by_key(&mut groups, |(_, subjects)| subjects.len() != total);
     let lines = groups.into_iter().map(|(sentence, subjects)| {
         if subjects.len() == total {
             sentence.clone()

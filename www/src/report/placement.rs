@@ -475,6 +475,19 @@ mod tests {
     }
 
     #[test]
+    fn a_change_lists_first_the_move_that_frees_capacity() {
+        let (today, mut proposed) = (fragmented(), fragmented());
+        proposed.vms[0].current_hosts = vec!["b".to_owned()];
+        proposed.vms[1].current_hosts = vec!["c".to_owned()];
+        let lines = super::Change::between(&today, &proposed).lines;
+        let lines: Vec<_> = lines
+            .iter()
+            .map(|line| (&*line.subject, &*line.detail))
+            .collect();
+        assert_eq!(lines, [("one", "b → c"), ("large", "a → b")]);
+    }
+
+    #[test]
     fn a_proposal_has_the_status_of_its_plan_including_checks_that_moves_cannot_fix() {
         for ha_enabled in [true, false] {
             let mut plan = fragmented();

@@ -156,6 +156,13 @@ impl Model {
         match (route.key, param("vms").map(|(_, value)| value.as_str())) {
             ("clusters", _) | ("size", Some("fleet")) => Subject::Fleet,
             ("size", Some("cluster")) => Subject::Plan,
+            ("size", None)
+                if self.look.params.is_empty()
+                    && !self.has_cluster()
+                    && self.clusters.is_some() =>
+            {
+                Subject::Fleet
+            }
             ("size", None) if param("rows").is_none() => Subject::Plan,
             _ => Subject::Inputs,
         }

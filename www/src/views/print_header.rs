@@ -4,12 +4,13 @@ use yew::prelude::*;
 
 use super::routes::Section;
 use super::sheets::use_today;
-use super::{Page, clusters, sizing};
+use super::{Page, clusters};
+use crate::state::Subject;
 
 /// The header for the open view.
 pub fn print_header(page: Page<'_>) -> Html {
     let (model, route) = (page.model, page.model.route());
-    let is_about_fleet = route.section == Section::Fleet || sizing::is_about_fleet(page);
+    let is_about_fleet = route.section == Section::Fleet || model.subject() == Subject::Fleet;
     let subject = match model.clusters.as_ref().filter(|_| is_about_fleet) {
         Some(fleet) => clusters::report_title(fleet),
         None if !model.has_cluster() || route.section == Section::Start => "Headroom".to_owned(),

@@ -59,8 +59,7 @@ pub struct Route {
     /// The name in addresses.
     pub key: &'static str,
     pub section: Section,
-    /// The tab. Consecutive views with the same tab are switched by their titles.
-    pub tab: &'static str,
+    /// The name of its tab.
     pub title: &'static str,
     /// The heading and the line below it. Without them, the view draws its own heading.
     pub heading: Option<(&'static str, &'static str)>,
@@ -73,21 +72,16 @@ pub struct Route {
 }
 
 impl Route {
-    const fn new(key: &'static str, section: Section, tab: &'static str) -> Route {
+    const fn new(key: &'static str, section: Section, title: &'static str) -> Route {
         Route {
             key,
             section,
-            tab,
-            title: tab,
+            title,
             heading: None,
             letter: None,
             in_report: false,
             needs_cluster: true,
         }
-    }
-
-    const fn titled(self, title: &'static str) -> Route {
-        Route { title, ..self }
     }
 
     const fn heading(mut self, heading: &'static str, line: &'static str) -> Route {

@@ -102,9 +102,13 @@ impl Model {
 
     /// Inputs may refer to hosts and clusters, so each plan and fleet has its own.
     fn inputs_key(&self) -> String {
-        let view = &self.look.view;
+        let view = match self.route().key {
+            // The report keeps its parts with and without details.
+            "short" => "short",
+            _ => &self.look.view,
+        };
         if view == "new" {
-            return view.clone();
+            return view.to_owned();
         }
         let is_saved = matches!(self.document.origin, Origin::Own | Origin::Shared);
         let plan = if is_saved { &self.document.id } else { "" };

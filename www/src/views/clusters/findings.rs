@@ -2,6 +2,7 @@
 
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, list, verb};
+use headroom::model::CheckKind;
 use headroom::report::blocks::{Cell, Table};
 use headroom::units::{Memory, count};
 use headroom::{Check, CheckState, SummaryStatus};
@@ -71,7 +72,11 @@ pub fn overview(clusters: &Clusters) -> Table {
         });
         let texts = [
             entry.name.clone(),
-            platform.to_owned(),
+            if is_platform_guessed(entry) {
+                format!("{platform} (assumed)")
+            } else {
+                platform.to_owned()
+            },
             count(row.host_count),
             count(row.vm_count),
             memory,
@@ -95,6 +100,11 @@ pub fn overview(clusters: &Clusters) -> Table {
         heads,
         by_risk(clusters).into_iter().filter_map(row),
     )
+}
+
+fn is_platform_guessed(entry: &Entry) -> bool {
+    let mut notes = entry.plan.iter().flat_map(|plan| &plan.import_notes);
+    notes.any(|note| note.is_platform_guess())
 }
 
 fn checks_of(entry: &Entry) -> &[Check] {
@@ -172,22 +182,25 @@ pub fn purchases(clusters: &Clusters) -> Vec<String> {
 pub fn assumptions(clusters: &Clusters) -> Vec<String> {
     let entries = by_risk(clusters);
     let edited = "The inventory was edited after the import.".to_owned();
+    let guessed =
+        "The export does not name the platform, so the status depends on a guess.".to_owned();
     let assumed = entries.iter().flat_map(|entry| {
-        let assumed = checks_of(entry)
-            .iter()
-            .filter(|check| check.state == CheckState::Assumed);
+        let assumed = checks_of(entry).iter().filter(|check| {
+            check.state == CheckState::Assumed && check.kind != CheckKind::Inventory
+        });
         let spread = entry
             .rating
             .as_ref()
             .and_then(|rating| rating.assumed_placement.as_ref());
         let sentences = assumed
             .map(|check| &check.finding)
+            .chain(is_platform_guessed(entry).then_some(&guessed))
             .chain(spread)
             .chain(entry.is_edited().then_some(&edited));
         sentences.map(|text| (&entry.name, text))
     });
     let method = [
-        format!("The inventory comes from {}. VMs restart only within their own cluster.", clusters.what),
+        format!("The inventory comes from {}, and is assumed to be complete unless noted. VMs restart only within their own cluster.", clusters.what),
         "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can still be unsafe, because each VM must fit on one host.".to_owned(),
     ];
     method

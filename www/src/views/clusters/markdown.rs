@@ -42,7 +42,9 @@ pub fn text(clusters: &Clusters) -> Option<String> {
 }
 
 fn fix(entry: &Entry) -> Option<Block> {
-    let fixes = &findings::fix(entry)?.fixes;
+    let step = findings::fix(entry)?;
+    let fixes = &step.fixes;
+    let moves = step.moves.as_deref().cloned().map(Block::Table);
     let best = fixes.options.first()?;
     let lines = best
         .change
@@ -55,6 +57,6 @@ fn fix(entry: &Entry) -> Option<Block> {
         .chain(fixes.notes.iter().chain(&fixes.confirmations).cloned());
     Some(Block::details(
         format!("{}: {}", entry.name, best.change.title),
-        notes.map(Block::Note).collect(),
+        notes.map(Block::Note).chain(moves).collect(),
     ))
 }

@@ -54,7 +54,7 @@ pub fn clusters(page: Page<'_>) -> Html {
                         </button>
                     }
                     <button type="button" onclick={|_| pick_files()}>{ Icon::Add.html() }{ "Import" }</button>
-                    <button type="button" onclick={sends(page.dispatch, Action::Look(sizing::for_fleet()))}>{ "Size a replacement" }</button>
+                    <button type="button" onclick={sends(page.dispatch, Action::Look(sizing::for_fleet(&clusters.report)))}>{ "Size a replacement" }</button>
                     <button type="button" class="primary" onclick={page.go(CLIENT_REPORT)}>{ Icon::Report.html() }{ "Client report" }</button>
                 </div>
             </div>

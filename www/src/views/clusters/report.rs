@@ -115,7 +115,7 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
             <div class="entries">{ input(TITLE, "Title", DEFAULT_TITLE) }{ input(AUTHOR, "Author", "Optional") }</div>
             <div class="inline">
                 <PrintButton disabled={is_pending} />
-                <button type="button" onclick={show(sizing::for_fleet())}>{ "Add a replacement option" }</button>
+                <button type="button" onclick={show(sizing::for_fleet(&props.clusters.report))}>{ "Add a replacement option" }</button>
                 <button type="button" onclick={show(Look::default().with_view("clusters"))}>{ "Back to the table" }</button>
                 { include("Technical appendices", has_appendix, toggle) }
             </div>
@@ -142,12 +142,15 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
                 { letterhead(title.unwrap_or(DEFAULT_TITLE), &byline) }
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
                 <DataTable table={Shared::new(findings::overview(clusters))} />
-                <section>
+                <section class="purchases">
                     <h2>{ "What to buy" }</h2>
                     <p>{ findings::purchases(clusters).join(" ") }</p>
                     if !options.is_empty() {
-                        <p>{ "A replacement would take the following instead." }</p>
+                        <p>{ "Replacing the hardware instead would take:" }</p>
                         { bullets(options.iter().filter_map(purchase)) }
+                        if options.iter().filter_map(ReportOption::count).any(|one| !one.warnings.is_empty()) {
+                            <p><b>{ "These counts may be too low. " }</b>{ "See the warnings under Replacement options." }</p>
+                        }
                     }
                 </section>
             </div>
@@ -171,17 +174,12 @@ fn purchase(option: &ReportOption) -> Option<String> {
             .error()
             .map(|_| format!("{} has no result.", option.name));
     };
-    let caution = if one.warnings.is_empty() {
-        ""
-    } else {
-        " It may need more; see its warning."
-    };
     let (hosts, scope) = (
         counted(one.hosts, "host", "hosts"),
         option.scope(findings::MAX_NAMES),
     );
     Some(format!(
-        "{}: {hosts} for {scope} ({}).{caution}",
+        "{}: {hosts} for {scope} ({}).",
         option.name, one.title
     ))
 }
@@ -216,6 +214,12 @@ fn risk(entry: &Entry) -> Option<Html> {
 fn appendices(clusters: &Clusters, options: &[ReportOption]) -> Html {
     let checks =
         findings::checks(clusters).map(|table| html! { <DataTable table={Shared::new(table)} /> });
+    let fixes = findings::by_risk(clusters)
+        .into_iter()
+        .filter_map(findings::fix);
+    let moves = fixes
+        .filter_map(|step| step.moves.clone())
+        .map(|table| html! { <DataTable {table} /> });
     let calculations = options.iter().filter_map(|option| {
         let tables = blocks(&option.count()?.tables);
         Some(part(
@@ -223,5 +227,5 @@ fn appendices(clusters: &Clusters, options: &[ReportOption]) -> Html {
             html! { <div class="card">{ tables }</div> },
         ))
     });
-    html! { <>{ part("Appendix: Checks", html! { <div class="card">{ for checks }</div> }) }{ for calculations }</> }
+    html! { <>{ part("Appendix: Checks and moves", html! { <div class="card">{ for checks.chain(moves) }</div> }) }{ for calculations }</> }
 }

@@ -33,6 +33,9 @@ fn step(change: &Change, label: &'static str) -> Html {
         <div class="next-step">
             <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label }</span></div>
             { lines(shown) }
+            if change.is_unordered {
+                <p class="caption">{ "This summary does not give the order of the moves." }</p>
+            }
             if !others.is_empty() {
                 <p class="caption">{ "The preview in the web app lists the other parts of this change." }</p>
             }

@@ -35,17 +35,15 @@ pub fn sizing(page: Page<'_>) -> Html {
     }
 }
 
-/// Whether the open view sizes clusters of the fleet.
-pub fn is_about_fleet(page: Page<'_>) -> bool {
-    page.model.route().key == "size"
-        && Inputs::from_params(&page.model.look.params, &Inventory::new(page.model)).source
-            == Source::Fleet
-}
-
-/// The calculator with every cluster of the fleet selected.
-pub fn for_fleet() -> Look {
+/// The calculator with the inputs of the report's last option for the fleet, or else with every cluster.
+pub fn for_fleet(report: &[(String, String)]) -> Look {
+    let source = ("vms".to_owned(), "fleet".to_owned());
+    let stored = report.iter().filter(|(name, _)| name == options::OPTION);
+    let last = stored
+        .map(|(_, text)| options::params(text))
+        .rfind(|params| params.contains(&source));
     Look {
-        params: vec![("vms".to_owned(), "fleet".to_owned())],
+        params: last.unwrap_or_else(|| vec![source]),
         ..Look::default().with_view("size")
     }
 }
@@ -92,7 +90,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let add = options::add_to_report(&inputs, inventory, props.report.as_deref(), &props.dispatch);
     let actions = html! {
         <>
-            // A fleet is shared as a whole, from its table.
+            // A fleet is shared from the top bar.
             if inputs.source != Source::Fleet {
                 <CopyLink params={inputs.params()} {source} with_names={!inputs.exclusions().is_empty()}
                     disabled={!is_valid} dispatch={&props.dispatch} />

@@ -108,12 +108,18 @@ impl ReportOption {
     }
 }
 
-fn read(text: &str, inventory: &Inventory) -> Result<Size, String> {
+/// The calculator's parameters in a stored option.
+pub(super) fn params(text: &str) -> Vec<(String, String)> {
     let pairs = text.split(';').filter_map(|pair| pair.split_once('='));
-    let params: Vec<_> = pairs
+    pairs
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect();
+        .collect()
+}
+
+fn read(text: &str, inventory: &Inventory) -> Result<Size, String> {
+    let params = params(text);
     let (mut requests, errors) = Inputs::from_params(&params, inventory).requests(inventory);
+    // Missing inputs would silently get defaults. This is the last one that every option has.
     let is_complete = params.iter().any(|(name, _)| name == "years");
     requests.pop().filter(|_| is_complete).ok_or_else(|| {
         let cause = errors
