@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use super::super::Loss;
 use super::super::blocks::Cell;
 use super::safety::may_fail;
 use super::steps::span;
@@ -22,6 +23,8 @@ pub(super) struct Meanwhile {
     pub(super) name: String,
     /// The answer while each wave is out.
     pub(super) waves: Vec<Cell>,
+    /// The same for the bars of the chart, which have no column header.
+    bars: Vec<Cell>,
 }
 
 /// The tolerance for the target's failure unit and for one other. That is a single host if the
@@ -33,9 +36,21 @@ pub(super) fn meanwhile(
     other_failure: Option<&(FailureUnit, Vec<bool>)>,
 ) -> (Vec<Meanwhile>, Option<String>) {
     let waves = night.waves.iter().map(|wave| may_fail(cluster, wave));
+    let bars = night
+        .waves
+        .iter()
+        .zip(waves.clone())
+        .map(|(wave, cell)| match wave.tolerates {
+            Some(0) => Cell {
+                text: format!("No spare {}", Loss::of(cluster).noun(1)),
+                ..cell
+            },
+            _ => cell,
+        });
     let mut all = vec![Meanwhile {
         head: "Failures tolerated".to_owned(),
         name: "Tolerance".to_owned(),
+        bars: bars.collect(),
         waves: waves.collect(),
     }];
     let Some((unit, holds)) = other_failure else {
@@ -61,6 +76,7 @@ pub(super) fn meanwhile(
     all.push(Meanwhile {
         head: capitalised(other),
         name: name.to_owned(),
+        bars: waves.clone().collect(),
         waves: waves.collect(),
     });
     (all, Some(sentence))
@@ -70,7 +86,7 @@ impl Meanwhile {
     /// The results over time. Consecutive waves with the same result share a bar.
     pub(super) fn spans(&self, schedule: &Schedule) -> Vec<Span> {
         let mut spans: Vec<(&Cell, Duration, Duration)> = Vec::new();
-        for (number, answer) in self.waves.iter().enumerate() {
+        for (number, answer) in self.bars.iter().enumerate() {
             let lanes = schedule.lanes.iter();
             let lanes = lanes.filter(|lane| lane.wave as usize == number);
             let ends = lanes.map(|lane| (lane.start, lane.refilled));
