@@ -151,9 +151,12 @@ pub fn page() -> String {
 }
 
 /// The link with this text of a plan and its proposal, the present view and simulated failures.
-pub fn link(shared: &str) -> String {
+pub fn link(shared: &str, with_names: bool) -> String {
+    let mut look = look();
+    look.params
+        .retain(|(name, _)| with_names || name != Look::NAMES);
     let address = Address {
-        look: look(),
+        look,
         ..Address::parse(shared)
     };
     format!("{}#{}", page(), address.fragment())

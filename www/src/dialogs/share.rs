@@ -45,8 +45,8 @@ impl Content {
                     with_names,
                     proposed: proposed.clone(),
                 };
-                worker::ask(request, Some(&plan.0), |text| {
-                    then(text.as_deref().map(address::link))
+                worker::ask(request, Some(&plan.0), move |text| {
+                    then(text.as_deref().map(|text| address::link(text, with_names)))
                 });
             }
             Content::Fleet(fleet) => {
@@ -54,8 +54,8 @@ impl Content {
                     export: fleet.export(),
                     with_names,
                 };
-                worker::ask(request, None, |text| {
-                    then(text.as_deref().map(address::link))
+                worker::ask(request, None, move |text| {
+                    then(text.as_deref().map(|text| address::link(text, with_names)))
                 });
             }
         }

@@ -157,6 +157,10 @@ fn effort_needed(result: &WhatIf) -> String {
 
 fn reason(obstacle: &Obstacle) -> String {
     match obstacle {
+        // Its finding is about a plan in which the hosts have already left, so it mentions no failure.
+        Obstacle::Check(check) if check.kind == CheckKind::Capacity && !check.detail.is_empty() => {
+            format!("The VMs do not fit on the remaining hosts. {}", check.detail)
+        }
         Obstacle::Check(check) => check.reason(),
         Obstacle::LostVms(lost) => format!("No remaining host can run {}.", names(lost)),
         Obstacle::NoMoves => "No order of moves was found that respects capacity and rules.".to_owned(),
