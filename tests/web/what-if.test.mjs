@@ -180,11 +180,14 @@ test('everyday tasks', async (t) => {
   });
 
   await t.test('the overview of a cluster with an offline host leads to the recovery', async () => {
-    const plan = misplaced();
+    const plan = { ...plain([64, 64, 64], [[48, 0], [20, 1], [24, 2], [8, 0]]), version: 2 };
     plan.hosts[0].state = 'offline';
     await open('Offline', plan);
+    await page.locator('[data-check=capacity]').getByText('h1, is 4 GiB short').waitFor();
+    await page.locator('#worst-failure .load-row', { hasText: 'h1' }).getByText('4 GiB short', { exact: true }).waitFor();
     await link(page, 'Get the recovery steps').click();
-    await answer(page, 'v0 is down. Make 1 move, then start it.');
+    await answer(page, '2 VMs are down.');
+    assert.equal((await steps(page)).filter((step) => /^Start v[03] /.test(step)).length, 2);
   });
 
   await t.test('the first fix appears while the search goes on, also after an earlier search', async () => {

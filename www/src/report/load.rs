@@ -203,6 +203,25 @@ impl<'a> Loads<'a> {
         Loads::after(cluster, placement, changes)
     }
 
+    /// Like [`Loads::before`]. But if a VM of an offline host fits nowhere, the others of such hosts are down too,
+    /// so that the chart has the shortfall that the verdict names.
+    pub fn now(cluster: &'a Cluster, placement: &Placement) -> Loads<'a> {
+        let is_down = |unit: &UnitIndex| cluster.unit(*unit).off.is_some();
+        let loads = Loads::before(cluster, placement);
+        let Some(misfit) = loads.changes.misfit.filter(is_down) else {
+            return loads;
+        };
+        let mut running = placement.clone();
+        for unit in cluster.unit_indices().filter(is_down) {
+            running.0[unit] = None;
+        }
+        let changes = Changes {
+            misfit: Some(misfit),
+            ..Loads::before(cluster, &running).changes
+        };
+        Loads::after(cluster, &running, changes)
+    }
+
     /// The loads once these changes have happened.
     pub fn after(cluster: &'a Cluster, placement: &Placement, changes: Changes) -> Loads<'a> {
         let home = |vm: VmIndex| placement.host_of(cluster.vms[vm].unit?);

@@ -91,7 +91,7 @@ impl WorstFailure {
             starts_without_failure,
         };
         let loads = if failed.is_empty() {
-            let loads = Loads::before(cluster, failures.placement);
+            let loads = Loads::now(cluster, failures.placement);
             picture.outcome =
                 existing_problem(failures).unwrap_or_else(|| fullest_host(cluster, &loads));
             loads

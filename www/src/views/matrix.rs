@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use headroom::base::Status;
-use headroom::base::words::capitalised;
 use headroom::model::Plan;
 use headroom::report::pairs::{MAX_HOSTS, Matrix};
 use web_sys::{Element, KeyboardEvent, MouseEvent};
@@ -114,7 +113,7 @@ fn worst_cases(matrix: &Matrix, props: &MatrixProps) -> Html {
         let loss = matrix.loss(one, other)?;
         let names = html! { names(matrix, alike, one, other) };
         Some(html! {
-            <li>{ failure_link(dispatch, &numbers(matrix, one, other), names) }<small>{ capitalised(&loss.sentence) }</small></li>
+            <li>{ failure_link(dispatch, &numbers(matrix, one, other), names) }<small>{ &loss.sentence }</small></li>
         })
     };
     let (mut worst, beyond): (Vec<_>, Vec<_>) = (matrix.worst(usize::MAX).into_iter())

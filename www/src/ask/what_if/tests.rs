@@ -108,6 +108,7 @@ fn an_offline_host_gets_the_same_steps_as_a_failed_one() {
     let mut plan = cluster(PlatformId::HyperV2022, &[(48, 1), (24, 2), (24, 3)]);
     let failed = remove(&plan, Event::Fail, &[1], &[]);
     assert_eq!((failed.steps.len(), failed.locations[0].host), (2, None));
+    assert!(failed.steps.iter().all(|step| step.time.is_some()));
     plan.hosts[0].state = HostState::Offline;
     assert_eq!(remove(&plan, Event::Fail, &[1], &[]).steps, failed.steps);
 }
@@ -160,4 +161,11 @@ fn a_drain_warns_if_the_reboot_would_lose_quorum() {
             .ticket()
             .contains("Do not reboot or power off node1 and node2.")
     );
+}
+
+#[test]
+fn an_overcommitted_cluster_gets_the_shortfall_of_all_hosts() {
+    let plan = cluster(PlatformId::Proxmox, &[(24, 1), (24, 1), (50, 2), (50, 3)]);
+    let headline = remove(&plan, Event::Fail, &[1], &[]).headline;
+    assert!(headline.reason.contains("20 GiB short"), "{headline:?}");
 }

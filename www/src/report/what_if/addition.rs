@@ -173,6 +173,12 @@ fn approval(today: &Plan, result: &WhatIf, fix: Option<&Action>) -> (Headline, P
         steps.push(Instruction::new(capitalised(&clause), &note));
         required.push(clause);
     }
+    if let Some(hosts) = emptied_hosts(&result.before, answers).filter(|_| !moves_nothing) {
+        steps.push(Instruction::new(
+            format!("Keep {hosts} empty"),
+            "The status counts on this free capacity.",
+        ));
+    }
     let procedure = Procedure {
         cautions: assumption(result)
             .into_iter()
@@ -213,6 +219,20 @@ fn headline(status: SummaryStatus, required: Vec<String>, reason: &str) -> Headl
     } else {
         Headline::new(Status::Ok, "Yes,", &condition, reason)
     }
+}
+
+/// The hosts that run VMs today and none afterward.
+fn emptied_hosts(before: &Answers, after: &Answers) -> Option<String> {
+    let is_used = |answers: &Answers, host| answers.assumed_placement().0.contains(&Some(host));
+    let emptied = after
+        .cluster
+        .hosts_in_service()
+        .filter(|host| is_used(before, *host) && !is_used(after, *host));
+    Some(list(
+        emptied.map(|host| after.cluster.host_label(host)),
+        usize::MAX,
+    ))
+    .filter(|names| !names.is_empty())
 }
 
 fn memory_use(before: &Answers, after: &Answers) -> Option<String> {

@@ -1,21 +1,25 @@
 //! View data for hosts that fail, are drained or are retired.
 
+use std::time::Duration;
+
 use headroom::Summary;
 use headroom::advice::moves::MoveMethod;
+use headroom::assess::checks::words::memory_up;
 use headroom::base::Status;
 use headroom::base::words::{counted, list, vms};
-use headroom::cluster::VmIndex;
+use headroom::cluster::{Cluster, VmIndex};
 use headroom::format::export::what_if_script;
 use headroom::model::{CheckKind, Priority};
 use headroom::report::Loss;
 use headroom::report::migration::rounded_time;
+use headroom::report::utilization::Utilization;
 use headroom::settings::Effort;
 use headroom::units::shown;
 use headroom::what_if::{Obstacle, WhatIf};
 use serde::{Deserialize, Serialize};
 
 use super::locations::Location;
-use super::parts::{Headline, Instruction, assumption, chart, moves, requirements};
+use super::parts::{Headline, Instruction, assumption, chart, moves, requirements, timed_moves};
 use crate::report::change::Line;
 use crate::report::load::{Arrival, LoadChart};
 
@@ -83,7 +87,7 @@ impl Departure {
             },
             cautions: assumption(result).into_iter().chain(reboot).collect(),
             steps: steps(result),
-            script: what_if_script(result).filter(|_| count_steps(result, false) > 0),
+            script: what_if_script(result).filter(|_| leading_moves(result) > 0),
             locations,
             is_placement_known: result.is_placement_known(),
             chart: result
@@ -119,11 +123,11 @@ fn names(all: &[String]) -> String {
     list(all.iter().map(|name| shown(name)), MAX_NAMES)
 }
 
-/// The number of starts, or else of moves.
-fn count_steps(result: &WhatIf, starts: bool) -> u64 {
+/// The number of moves before the first start, at which a script stops.
+fn leading_moves(result: &WhatIf) -> u64 {
     let steps = result.steps.iter().flat_map(|steps| &steps.moves.steps);
     steps
-        .filter(|step| (step.time.way == MoveMethod::Start) == starts)
+        .take_while(|step| step.time.way != MoveMethod::Start)
         .count() as u64
 }
 
@@ -145,9 +149,11 @@ fn steps(result: &WhatIf) -> Vec<Instruction> {
 
 /// How long the steps take, if all their times are known.
 fn duration(result: &WhatIf) -> Option<String> {
-    let moves = &result.steps.as_ref()?.moves;
-    let is_known = moves.steps.iter().all(|step| step.time.total.is_some());
-    is_known.then(|| format!("The steps take about {}.", rounded_time(moves.total)))
+    let times = timed_moves(result.steps.as_ref()?)
+        .into_iter()
+        .map(|step| step.time.total);
+    let total: Duration = times.sum::<Option<_>>()?;
+    Some(format!("That takes about {}.", rounded_time(total)))
 }
 
 fn effort_needed(result: &WhatIf) -> String {
@@ -155,13 +161,26 @@ fn effort_needed(result: &WhatIf) -> String {
     Vec::from_iter(required.into_iter().chain(duration(result))).join(" ")
 }
 
-fn reason(obstacle: &Obstacle) -> String {
+/// The shortfall of all remaining hosts together. The capacity check may name that of only one.
+fn missing_memory(cluster: &Cluster) -> Option<String> {
+    let mut as_it_is = cluster.clone();
+    as_it_is.failures = 0;
+    let usage = Utilization::new(&as_it_is);
+    let missing = usage.needed_kib - usage.available_kib;
+    (missing > 0).then(|| {
+        format!(
+            "The remaining hosts are {} short of memory for the protected VMs.",
+            memory_up(missing)
+        )
+    })
+}
+
+fn reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
-        // Its finding is about a plan in which the hosts have already left, so it mentions no failure.
-        Obstacle::Check(check) if check.kind == CheckKind::Capacity && !check.detail.is_empty() => {
-            format!("The VMs do not fit on the remaining hosts. {}", check.detail)
+        Obstacle::Check(check) => {
+            let total = (check.kind == CheckKind::Capacity).then(|| missing_memory(&result.after.cluster));
+            total.flatten().unwrap_or_else(|| check.reason())
         }
-        Obstacle::Check(check) => check.reason(),
         Obstacle::LostVms(lost) => format!("No remaining host can run {}.", names(lost)),
         Obstacle::NoMoves => "No order of moves was found that respects capacity and rules.".to_owned(),
         _ => "The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
@@ -187,12 +206,18 @@ fn recovery(result: &WhatIf, locations: &[Location]) -> Headline {
             Obstacle::Check(check) if check.kind == CheckKind::Capacity && down.is_empty() => {
                 ("Capacity is short.", "Stop some VMs or bring a host back.")
             }
+            Obstacle::Check(check)
+                if check.kind == CheckKind::Capacity
+                    && missing_memory(&result.after.cluster).is_some() =>
+            {
+                (lead.as_str(), "Stop other VMs or bring a host back.")
+            }
             _ if down.is_empty() => ("The cluster may not recover.", ""),
             _ => (lead.as_str(), "No way to run every VM was found."),
         };
-        return Headline::new(Status::Broken, lead, rest, &reason(obstacle));
+        return Headline::new(Status::Broken, lead, rest, &reason(result, obstacle));
     }
-    let moves = count_steps(result, false);
+    let moves = leading_moves(result);
     let make = format!("Make {}", counted(moves, "move", "moves"));
     let (tone, rest) = match (down.is_empty(), moves) {
         (true, 0) if result.steps.is_none() => {
@@ -207,6 +232,10 @@ fn recovery(result: &WhatIf, locations: &[Location]) -> Headline {
         (true, _) => (
             Status::Tight,
             format!("{make} to meet all limits and rules."),
+        ),
+        (false, 0) if down.len() > 1 => (
+            Status::Broken,
+            "Follow these steps to start them.".to_owned(),
         ),
         (false, 0) => (Status::Broken, format!("Start {them}.")),
         (false, _) => (Status::Broken, format!("{make}, then start {them}.")),
@@ -223,13 +252,13 @@ fn evacuation(result: &WhatIf, task: &str) -> Headline {
             Status::Unknown,
             "Unconfirmed.",
             &format!("Do not {task} yet."),
-            &reason(obstacle),
+            &reason(result, obstacle),
         ),
         Some(obstacle) => Headline::new(
             Status::Broken,
             "No,",
             &format!("you cannot {task}."),
-            &reason(obstacle),
+            &reason(result, obstacle),
         ),
         None if result.reboot_obstacle.is_some() => Headline::new(
             Status::Tight,

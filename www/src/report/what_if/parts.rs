@@ -1,14 +1,15 @@
 //! The headline, the numbered steps and the memory chart of a what-if.
 
-use headroom::advice::moves::{Move, MoveMethod};
+use headroom::advice::moves::{Move, MoveMethod, move_times};
 use headroom::assess::Answers;
 use headroom::base::Status;
 use headroom::base::words::list;
 use headroom::cluster::{Cluster, VmIndex};
+use headroom::migration::migration_times;
 use headroom::report::migration::rounded_time;
 use headroom::report::what_if::conditions;
 use headroom::report::words::unit_name;
-use headroom::what_if::WhatIf;
+use headroom::what_if::{Steps, WhatIf};
 use serde::{Deserialize, Serialize};
 
 use crate::report::change::Line;
@@ -90,13 +91,25 @@ impl Instruction {
     }
 }
 
+/// The steps, with a time also for the start of a VM that HA would leave down.
+pub(super) fn timed_moves(steps: &Steps) -> Vec<Move> {
+    let times = move_times(&steps.answers.cluster, &migration_times(&steps.plan));
+    let mut all = steps.moves.steps.clone();
+    for step in &mut all {
+        if [step.time.way, times[step.unit].way] == [MoveMethod::Start; 2] {
+            step.time = times[step.unit];
+        }
+    }
+    all
+}
+
 /// The moves and starts of a what-if, in their order.
 pub(super) fn moves(result: &WhatIf) -> Vec<Instruction> {
     let Some(steps) = &result.steps else {
         return Vec::new();
     };
-    let moves = steps.moves.steps.iter();
-    moves
+    timed_moves(steps)
+        .iter()
         .map(|step| Instruction::from_move(&steps.answers.cluster, step))
         .collect()
 }
@@ -108,7 +121,7 @@ pub(super) fn requirements(result: &WhatIf) -> Option<String> {
 
 /// The note for a result that does not start from the real placement.
 pub(super) fn assumption(result: &WhatIf) -> Option<String> {
-    let text = "This assumes that VMs are spread evenly. Enter or import the host of each VM before you follow these steps.";
+    let text = "This assumes that VMs are spread evenly. Enter or import the host of each VM to get steps for your cluster.";
     (!result.is_placement_known()).then(|| text.to_owned())
 }
 

@@ -53,7 +53,7 @@ pub fn axis(chart: &LoadChart) -> Html {
     let step = chart.ticks.get(1).map_or(1.0, |(at, _)| *at);
     let tick = |(number, (at, label)): (usize, &(f32, String))| {
         let (needed, distance) = if *at > limit {
-            (label.clone(), 2.0 * (at - limit))
+            (label.clone(), at - limit)
         } else if limit - at < step * 2.0 {
             (format!("{reach}{label}"), limit - at)
         } else if number % 2 == 1 {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::parts::{headline, memory, outcome, steps};
 use super::vm_form::{Rows, form};
 use crate::ask::what_if::AddVms;
+use crate::browser::address;
 use crate::kit::how::About;
 use crate::kit::table::{Applied, DataTable};
 use crate::kit::{Card, sends, status_pill, use_progressive_request};
@@ -103,7 +104,10 @@ fn buttons(props: &AnswerProps, today: &About, procedure: &Procedure) -> Html {
     let dispatch = props.dispatch.clone();
     let record = Callback::from(move |_: MouseEvent| {
         // The form must not offer the same VMs again.
-        dispatch.emit(Action::Look(Look::default().with_view("add")));
+        dispatch.emit(Action::Look(Look {
+            params: Vec::new(),
+            ..address::look()
+        }));
         dispatch.emit(Action::Apply(change.clone()));
         dispatch.emit(Action::Proposal(ProposalAction::Complete));
     });

@@ -98,17 +98,12 @@ fn Answer(props: &AnswerProps) -> Html {
                 <div class="host-down">
                     <div class="stack">
                         if has_steps { <Card {title} class="is-answer">{ instructions }</Card> }
-                        { for result.chart.iter().map(|chart| memory(chart_title, chart)) }
+                        { result.chart.as_ref().map_or_else(|| low_priority(result), |chart| memory(chart_title, chart)) }
                     </div>
                     <div class="stack">
                         if !result.locations.is_empty() { { locations(props, result, &shown) } }
                         { for result.risks.iter().map(|(title, summary)| risk(title, summary)) }
-                        if !result.low_priority.is_empty() {
-                            <Folded title="If you must free memory"
-                                subtitle={counted(result.low_priority.len() as u64, "running VM has low priority.", "running VMs have low priority.")}>
-                                { lines(&result.low_priority) }
-                            </Folded>
-                        }
+                        if result.chart.is_some() { { low_priority(result) } }
                     </div>
                 </div>
             </>
@@ -199,6 +194,19 @@ fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usi
                 </div>
             }
         </Card>
+    }
+}
+
+/// The VMs to consider stopping. The card starts open if some VMs cannot run now.
+fn low_priority(result: &Departure) -> Html {
+    let number = result.low_priority.len() as u64;
+    html! {
+        if number > 0 {
+            <Folded title="If you must free memory" open={result.chart.is_none()}
+                subtitle={counted(number, "running VM has low priority.", "running VMs have low priority.")}>
+                { lines(&result.low_priority) }
+            </Folded>
+        }
     }
 }
 
