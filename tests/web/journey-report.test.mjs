@@ -130,8 +130,10 @@ test('an open cluster', async (t) => {
   });
 
   await t.test('has its sizing in its own report', async () => {
+    // With their overhead, the VMs just exceed the 90% target on three hosts.
+    assert.equal(await page.locator('.sizing-total .hero').textContent(), '5 hosts');
     await button(page, 'Add to report').click();
-    await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 4 hosts' }).waitFor();
+    await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 5 hosts' }).waitFor();
   });
   assert.deepEqual(problems, []);
 });
