@@ -151,7 +151,7 @@ test('the summary has one page, the details at most four, and the appendices eve
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const summary = await printed(page, 'short');
   assert.equal(summary.length, 1);
-  for (const part of [/^Example: 120 virtual servers on 12 hosts/, /Today Safe Any 1 of 12 hosts can fail/, /slowest VM is down for about 7\.3 min/, /more 8 GiB VMs 4 /, /Nothing needs fixing\. Add one 96 GiB host Optional/, /Hosts fail simultaneously/]) {
+  for (const part of [/^1 \/ 1 Example: 120 virtual servers on 12 hosts/, /Today Safe Any 1 of 12 hosts can fail/, /slowest VM is down for about 7\.3 min/, /more 8 GiB VMs 4 /, /Nothing needs fixing\. Add one 96 GiB host Optional/, /Hosts fail simultaneously/]) {
     assert.match(inOneLine(summary), part);
   }
   assert.equal(await page.getByRole('img', { name: 'A link to this plan, without names' }).count(), 1);
@@ -167,12 +167,13 @@ test('the summary has one page, the details at most four, and the appendices eve
   assert.ok(pages.length >= 4 && pages.length <= 24, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
-  for (const heading of ['Simulate', 'Add VMs', 'Readiness', 'Vendor rules', 'All VMs', 'Patch window', 'Current and proposed']) {
+  for (const heading of ['Host failures', 'Headroom and growth', 'Migration times', 'Patch window', 'Placement', 'Readiness', 'Vendor rules']) {
     assert.ok(text.includes(`Appendix: ${heading}`), heading);
   }
   const figures = [
-    /^Example: 120 virtual servers on 12 hosts .* Safe Any 1 of 12 hosts can fail/,
+    /^1 \/ \d+ Example: 120 virtual servers on 12 hosts .* Safe Any 1 of 12 hosts can fail/,
     /some VMs do not fit in 3 of 66 scenarios/,
+    /All combinations .* Outage time/,
     /hv01 71 GiB 19 GiB/,
     /hv12 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
     /17 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure\./,

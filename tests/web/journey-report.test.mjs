@@ -135,5 +135,16 @@ test('an open cluster', async (t) => {
     await button(page, 'Add to report').click();
     await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 5 hosts' }).waitFor();
   });
+
+  await t.test('is shared without the names of excluded VMs', async () => {
+    await openView(page, 'size');
+    await page.getByLabel('Exclude VMs by name').fill('app-7-x');
+    await button(page, 'Add to report').click();
+    await page.waitForURL(/option=.*app-7-x/);
+    await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
+    await button(page, 'Share').click();
+    await button(page, 'Copy the link').click();
+    assert.match(await (await page.waitForFunction(() => globalThis.copied)).jsonValue(), /&\/short$/);
+  });
   assert.deepEqual(problems, []);
 });

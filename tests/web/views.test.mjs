@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf } from './harness.mjs';
+import { includeAppendices } from './paper.mjs';
 import { importUnsafeCluster } from './sample-plans.mjs';
 
 /** The statuses on the screen, except those that are labeled as belonging to another plan or placement. */
@@ -31,10 +32,12 @@ for (const [what, options, status, prepare] of [
     for (const key of [...Object.keys(ROUTES), 'calibrate', 'report']) {
       const expect = (holds, problem) => holds || found.push(`${key}: ${problem}`);
       await openView(page, key);
+      if (key === 'report') await includeAppendices(page);
       await settled(page);
       const filled = await page.locator('.primary:visible').allInnerTexts();
       expect(filled.length <= 1, `filled buttons: ${filled}`);
-      await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
+      // The appendices repeat the other views.
+      if (key !== 'report') await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
       await page.waitForTimeout(100);
       await settled(page);
       for (const problem of await accessibilityProblems(page)) expect(false, problem);
@@ -48,7 +51,7 @@ for (const [what, options, status, prepare] of [
       const height = await page.evaluate(() => document.documentElement.scrollHeight);
       expect(options.viewport.width < 1024 || height <= options.viewport.height, `${height} pixels high`);
       const rows = await page.locator('main :is(tr, .row, .lane, .load-row)').count();
-      expect(rows <= 600, `${rows} rows`);
+      expect(key === 'report' || rows <= 600, `${rows} rows`);
     }
     assert.deepEqual([...found, ...problems], []);
   });

@@ -154,7 +154,7 @@ pub fn page() -> String {
 pub fn link(shared: &str, with_names: bool) -> String {
     let mut look = look();
     look.params
-        .retain(|(name, _)| with_names || name != Look::NAMES);
+        .retain(|(name, value)| with_names || !Look::has_names(name, value));
     let address = Address {
         look,
         ..Address::parse(shared)

@@ -29,6 +29,11 @@ impl Look {
     /// The parameter with names that the user typed, which a link without names omits.
     pub const NAMES: &str = "names";
 
+    /// Whether a parameter has names of VMs. A sizing has them in its exclusions, also as an option of a report.
+    pub fn has_names(name: &str, value: &str) -> bool {
+        [Look::NAMES, "exclude"].contains(&name) || value.contains(";exclude=")
+    }
+
     /// The value of a parameter.
     pub fn param(&self, name: &str) -> Option<&str> {
         let found = self.params.iter().find(|(own, _)| own == name);

@@ -74,8 +74,9 @@ impl Appendix {
 }
 
 fn appendices(page: Page<'_>) -> Vec<Appendix> {
-    let views = ROUTES.iter().filter(|route| route.in_report);
-    let views = views.map(|route| (route.key, route.title, crate::views::draw(route, page)));
+    let views = ROUTES
+        .iter()
+        .filter_map(|route| Some((route.key, route.appendix?, crate::views::draw(route, page))));
     views
         .chain(storage_results(page).map(|content| ("storage", "Storage", content)))
         .chain([

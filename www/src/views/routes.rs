@@ -65,8 +65,8 @@ pub struct Route {
     pub heading: Option<(&'static str, &'static str)>,
     /// The letter that opens the view after “G”.
     pub letter: Option<char>,
-    /// Whether the report offers the view as an appendix.
-    pub in_report: bool,
+    /// Its title as an appendix of the report, if it can be one.
+    pub appendix: Option<&'static str>,
     /// Whether the view is about the open cluster.
     pub needs_cluster: bool,
 }
@@ -79,7 +79,7 @@ impl Route {
             title,
             heading: None,
             letter: None,
-            in_report: false,
+            appendix: None,
             needs_cluster: true,
         }
     }
@@ -94,8 +94,8 @@ impl Route {
         self
     }
 
-    const fn reported(mut self) -> Route {
-        self.in_report = true;
+    const fn appendix(mut self, title: &'static str) -> Route {
+        self.appendix = Some(title);
         self
     }
 
@@ -137,7 +137,7 @@ pub static ROUTES: &[Route] = {
                 "Simulated failures do not change your cluster.",
             )
             .letter('h')
-            .reported(),
+            .appendix("Host failures"),
         Route::new("down", Failover, "A host is down")
             .heading(
                 "A host is down. What now?",
@@ -150,7 +150,7 @@ pub static ROUTES: &[Route] = {
                 "Nothing changes until you add them to the inventory.",
             )
             .letter('i')
-            .reported(),
+            .appendix("Headroom and growth"),
         Route::new("size", Failover, "Size new hosts")
             .heading(
                 "How many hosts do I need?",
@@ -177,21 +177,21 @@ pub static ROUTES: &[Route] = {
                 "Estimates for the VMs and the network of this cluster.",
             )
             .letter('m')
-            .reported(),
+            .appendix("Migration times"),
         Route::new("maintenance", Migration, "Patch window")
             .heading(
                 "Does patching fit my window?",
                 "A rolling update drains, patches and refills each host.",
             )
             .letter('a')
-            .reported(),
+            .appendix("Patch window"),
         Route::new("placement", Placement, "Current and proposed")
             .heading(
                 "Where should each VM run?",
                 "The current placement beside the one that Headroom proposes.",
             )
             .letter('l')
-            .reported(),
+            .appendix("Placement"),
         Route::new("affinity", Placement, "Affinity rules").heading(
             "Which VMs run together or apart?",
             "Hard rules also apply after a failure.",

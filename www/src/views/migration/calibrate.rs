@@ -43,7 +43,7 @@ pub fn calibrate(page: Page<'_>) -> Html {
 }
 
 fn sources(tool: MoveTool, onclick: Callback<MouseEvent>) -> Html {
-    let actions = html! { <button type="button" {onclick}>{ "Close calibration" }</button> };
+    let actions = html! { <button type="button" aria-label="Close calibration" {onclick}>{ "Close" }</button> };
     html! {
         <Card title="Supported logs" class="calibrate-sources" {actions}>
             { facts(LOGS.map(|(platform, log)| (platform.to_owned(), log.to_owned()))) }

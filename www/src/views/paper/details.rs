@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::ask::migration::PatchWindow;
-use crate::kit::table::DataTable;
+use crate::kit::table::{DataTable, Paper};
 use crate::kit::{Card, use_request};
 use crate::page::Page;
 use crate::report::Answered;
@@ -23,7 +23,7 @@ pub fn details(page: Page<'_>, answers: &Answered) -> Html {
         .cloned()
         .chain(warnings);
     html! {
-        <>
+        <ContextProvider<Paper> context={Paper::Printed}>
             if let Some(proposal) = page.model.proposal() {
                 { failure_after(proposal, answers) }
                 { for proposal.preview.as_deref().map(changed_vms) }
@@ -37,7 +37,7 @@ pub fn details(page: Page<'_>, answers: &Answered) -> Html {
             <Card title="Migration downtime"><p><b>{ &downtime.value }{ " " }{ &downtime.unit }{ ". " }</b>{ &downtime.caption }</p></Card>
             <Card title="Patching"><Patching /></Card>
             <div class="card"><DataTable table={answers.hosts.table.clone()} /></div>
-        </>
+        </ContextProvider<Paper>>
     }
 }
 
