@@ -276,13 +276,13 @@ test('saved work', async (t) => {
   });
 
   const failures = {
-    blocked() {
+    blocked: () => {
       const get = () => {
         throw new DOMException('Access is denied.', 'SecurityError');
       };
       Object.defineProperties(window, { localStorage: { get }, sessionStorage: { get } });
     },
-    full() {
+    full: () => {
       for (let size = 1 << 23; size > 0; size >>= 1) {
         try {
           localStorage.setItem('filler', (localStorage.getItem('filler') ?? '') + 'x'.repeat(size));

@@ -211,6 +211,7 @@ impl Keeper {
                     ));
                 }
                 self.dispatch.emit(Action::Deleted(id));
+                self.flush();
             }
             StorageChange::Fleet | StorageChange::Report => {}
         }
