@@ -6,7 +6,9 @@ import { test } from 'node:test';
 import { chooseFromMenu, launchBrowser, loadCore, MERGED, openPage, ROUTES, repository, servePage, verdictOf, viewOf } from './harness.mjs';
 
 const RELEASED = ['plan', 'hosts', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth',
-  'readiness', 'rules', 'compare', 'clusters', 'short', 'report', 'present'];
+  'readiness', 'rules', 'compare', 'clusters', 'short', 'report', 'present', 'overview', 'size', 'checks', 'calculator',
+  'calibrate', 'moves', 'affinity', 'plan/vms', 'plan/storage', 'plan/network', 'plan/policy', 'plan/notes', 'preview',
+  'start', 'new', 'preview/what-if'];
 
 test('every released address opens its view, under its section and tab', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#failed=10' });
@@ -14,7 +16,7 @@ test('every released address opens its view, under its section and tab', async (
   for (const key of [...RELEASED, 'present/3']) {
     await page.evaluate((view) => { location.hash = `/${view}`; }, key);
     const [first] = key.split('/');
-    const route = MERGED[first] ?? first;
+    const route = key in ROUTES ? key : (MERGED[first] ?? first);
     await viewOf(page, route).waitFor();
     if (ROUTES[route].length === 0) continue;
     const current = await page.locator('nav [aria-current=page]').allInnerTexts();

@@ -204,7 +204,7 @@ test('saved work', async (t) => {
     await memory.fill('48');
     await openView(page, 'size');
     await memory.fill('640');
-    await follow('Host failures');
+    await follow('Add VMs');
     await follow('Size new hosts');
     await viewOf(page, 'size').waitFor();
     assert.equal(await memory.inputValue(), '640');
@@ -217,14 +217,14 @@ test('saved work', async (t) => {
   await t.test("a copied address never presents another plan as the sender's", async () => {
     const sender = await open();
     await importFleet(sender);
-    const addresses = [await hashOf(sender)];
+    const addresses = [await hashOf(sender), await sender.getByRole('link', { name: /^Sizing/ }).getAttribute('href')];
     await openCluster(sender, 'North');
     addresses.push(await hashOf(sender));
     await submitForm(sender, '5');
     addresses.push(await hashOf(sender));
     await reset();
 
-    const page = await open('#/plan');
+    const page = await open('#/size&vms=cluster');
     await warning(page).getByText('This is an example. The address contains no cluster. Ask the sender to use Share.').waitFor();
     await assertAccessible(page);
     await submitForm(page, '4');
@@ -250,6 +250,9 @@ test('saved work', async (t) => {
     await openCluster(sender, 'South');
     await (await openField(sender, MEMORY)).fill('11');
     await allClusters(sender);
+    await button(sender, 'Client report').click();
+    await field(sender, 'Title').fill('Q3 & Süd');
+    await allClusters(sender);
     await button(sender, 'Share').click();
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const copy = async (choice) => {
@@ -268,6 +271,9 @@ test('saved work', async (t) => {
       await lists(page, ['North', 'South']);
       await openCluster(page, 'South');
       assert.equal(await memoryOf(page), '11 GiB');
+      await allClusters(page);
+      await button(page, 'Client report').click();
+      assert.equal(await field(page, 'Title').inputValue(), 'Q3 & Süd');
     }
     const page = await open(hidden);
     await lists(page, ['Cluster 1', 'Cluster 2']);

@@ -170,9 +170,10 @@ impl Model {
 
     /// Shows the example if the view needs a cluster and none is open.
     pub(super) fn reveal_example(&mut self) {
-        let has_failures = !self.look.failed.is_empty();
+        let refers_to_plan =
+            !self.look.failed.is_empty() || self.look.param("vms") == Some("cluster");
         if !self.has_cluster()
-            && (self.route().needs_cluster || has_failures && !self.is_unknown_address())
+            && (self.route().needs_cluster || refers_to_plan && !self.is_unknown_address())
         {
             self.document.origin = Origin::Example;
         }

@@ -77,7 +77,7 @@ pub fn in_top_bar(page: Page<'_>) -> Html {
     let stale = staleness(model).filter(|_| model.answers().is_some());
     html! {
         <section aria-label="Verdict" class={classes!("top-status", age_class(model))}>
-            <a href="#/overview" onclick={page.on_link("overview")} title={headline.to_owned()}>
+            <a href={page.href("overview")} onclick={page.on_link("overview")} title={headline.to_owned()}>
                 <output class="verdict" aria-live="polite">
                     { status }<span class="hidden">{ " " }{ headline.to_owned() }</span>
                     { for stale.map(|text| html! { <em>{ text }</em> }) }

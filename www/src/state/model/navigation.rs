@@ -30,8 +30,9 @@ impl Model {
         if let Some(fleet) = visit.fleet {
             self.set_fleet(fleet);
         }
+        let has_link = visit.link.is_some();
         let has_plan = match (&visit.place.plan, visit.plan) {
-            (_, Some(plan)) if visit.link.is_some() => {
+            (_, Some(plan)) if has_link => {
                 self.open_link(plan, visit.link);
                 true
             }
@@ -49,7 +50,7 @@ impl Model {
         self.look_at(visit.look);
         let subject = self.subject();
         let is_found = match subject {
-            Subject::Plan if is_home && visit.place.plan.is_none() => has_fleet,
+            Subject::Plan if visit.place.plan.is_none() && !has_link => has_fleet,
             Subject::Plan => has_plan,
             Subject::Fleet => has_fleet,
             Subject::Inputs => true,

@@ -35,11 +35,6 @@ pub fn clusters(page: Page<'_>) -> Html {
     let Some(clusters) = &page.model.clusters else {
         return nothing_imported();
     };
-    if clusters.entries.is_empty() {
-        return html! {
-            <div><h1>{ "All clusters" }</h1><p class="state soft" role="status">{ "Calculating…" }</p></div>
-        };
-    }
     if page.model.look.view == CLIENT_REPORT {
         return report::report(page, clusters);
     }

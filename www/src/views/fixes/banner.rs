@@ -28,7 +28,7 @@ pub fn proposal_banner(page: Page<'_>) -> Html {
                 { pending(proposal) }
             }
             <div class="inline end">
-                <a class="button" href="#/preview" onclick={page.on_link(PREVIEW_ROUTE)}>{ "Open preview" }</a>
+                <a class="button" href={page.href("preview")} onclick={page.on_link(PREVIEW_ROUTE)}>{ "Open preview" }</a>
                 <button type="button" onclick={discard}>{ "Discard" }</button>
             </div>
         </section>

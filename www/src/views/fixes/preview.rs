@@ -37,7 +37,7 @@ pub fn preview(page: Page<'_>) -> Html {
             Icon::Copy,
             "No change is being previewed",
             "Choose a fix on the overview to compare it with today.",
-            html! { <a class="button" href="#/overview" onclick={page.on_link("overview")}>{ "Open the overview" }</a> },
+            html! { <a class="button" href={page.href("overview")} onclick={page.on_link("overview")}>{ "Open the overview" }</a> },
         ),
     };
     let preview = page.model.proposal().and_then(|one| one.preview.as_deref());
@@ -63,7 +63,7 @@ fn change(page: Page<'_>, proposal: &Proposal) -> Html {
             if let Some(change) = change {
                 { lines(&change.lines) }
                 <div class="inline no-print">
-                    <a class="button primary" href="#/short" onclick={page.on_link("short")}>{ "Create a report" }</a>
+                    <a class="button primary" href={page.href("short")} onclick={page.on_link("short")}>{ "Create a report" }</a>
                     { script_buttons(change, [&proposal.today, &proposal.plan], page.dispatch) }
                 </div>
             }

@@ -26,9 +26,6 @@ use request::{Inputs, Source};
 /// The sizing calculator.
 pub fn sizing(page: Page<'_>) -> Html {
     let fleet = page.model.clusters.as_ref();
-    if fleet.is_some_and(|fleet| fleet.entries.is_empty()) {
-        return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
-    }
     html! {
         <Calculator inventory={Inventory::new(page.model)} report={fleet.map(|fleet| fleet.report.clone())}
             look={page.model.look.clone()} dispatch={page.dispatch.clone()} />
