@@ -38,7 +38,7 @@ pub fn placement(page: Page<'_>) -> Html {
     let advice = html! {
         <>
             <Topic topic="alternatives" title="Other placements" on_demand=true
-                subtitle="How many failures each one tolerates, and how many VMs it moves." />
+                subtitle="These ignore the restart check, so they may take fewer moves and still leave a VM down." />
             <Topic topic="balance" title="Load balancing" on_demand=true
                 subtitle="Moves that even out the hosts, each with the status after it." />
         </>
