@@ -92,6 +92,7 @@ test('import notes stay with the cluster, and the message only confirms the impo
   const vHost = [['Host', 'Cluster', '# Cores', '# Memory'], ['esx1', 'A', 16, 65536], ['esx2', 'A', 16, 65536]];
   await upload(page, 'export.xlsx', workbook({ vInfo, vHost }));
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByText('This is an example.').waitFor({ state: 'detached' });
   assert.match(await page.locator('.notice-text').innerText(), /^Opened “export.xlsx”[^.]*\.$/);
   await tile(page, 'rules').getByText('Review the import notes').click();
   const affecting = partOf(page, '1 note affects the status');

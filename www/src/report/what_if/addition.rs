@@ -65,9 +65,17 @@ impl Addition {
             .map(|action| &**action)
             .collect();
         let can_extend = result.is_possible() && result.is_placement_known();
-        let included = fixes
-            .iter()
-            .position(|action| can_extend && only_places_vms(action));
+        let first_new = result.before.cluster.vms.len() as u32;
+        let candidates =
+            (0..fixes.len()).filter(|position| can_extend && only_places_vms(fixes[*position]));
+        // Of the fixes with the best result, the one that disturbs the fewest running VMs.
+        let included = candidates.min_by_key(|position| {
+            let fix = fixes[*position];
+            (
+                fix.then.summary.concerns().count(),
+                moves_of_existing_vms(fix, first_new).len(),
+            )
+        });
         let fix = included.map(|position| fixes.remove(position));
         let alternatives = fixes.into_iter().take(MAX_ALTERNATIVES);
         let alternatives =

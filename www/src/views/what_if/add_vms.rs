@@ -80,7 +80,7 @@ fn Answer(props: &AnswerProps) -> Html {
                         if let Some(table) = &procedure.preferences {
                             <details><summary>{ "Show the restart preferences" }</summary><DataTable table={table.clone()} /></details>
                         }
-                        <fieldset class="row-buttons" disabled={request.is_stale}>{ buttons(props, today, procedure) }</fieldset>
+                        <fieldset class="row-buttons" disabled={request.is_working}>{ buttons(props, today, procedure) }</fieldset>
                     }
                 </section>
                 { for procedure.map(|procedure| memory("Memory with the new VMs", &procedure.chart)) }
