@@ -124,6 +124,9 @@ pub fn preferences_between(today: &Plan, proposed: &Plan, effort: Effort) -> Opt
             if !group.possible_owners.is_empty() {
                 group.possible_owners.clone_from(&before.possible_owners);
             }
+        } else {
+            // A new VM is created without preferences.
+            group.preferred_owners.clear();
         }
         skipped = group.count as usize - 1;
     }

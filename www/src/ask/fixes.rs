@@ -227,7 +227,12 @@ mod tests {
             .iter()
             .filter(|vm| !vm.preferred_owners.is_empty());
         let pinned: Vec<VmGroup> = pinned.cloned().collect();
-        let script = at_once(ToScript { kind, proposed }, &plan).expect("a script");
+        let request = ToScript { kind, proposed };
+        let script = at_once(request.clone(), &plan).expect("a script");
+        // VMs that the change adds need the same script.
+        plan.vms.clear();
+        assert!(Change::between(&plan, &request.proposed).has_preferences);
+        assert_eq!(at_once(request, &plan).expect("a script").text, script.text);
         let steps: Vec<&str> = script
             .text
             .lines()

@@ -94,7 +94,9 @@ impl Change {
         parts.groups(&shared);
         parts.new_vms();
         let has_moves = parts.moves(&shared);
-        let has_preferences = parts.preferences(&shared);
+        let mut added = vms_of(proposed).skip(shared.len());
+        let has_preferences =
+            parts.preferences(&shared) || added.any(|(vm, _)| !vm.preferred_owners.is_empty());
         Change {
             title: title(parts.actions),
             lines: parts.lines,
