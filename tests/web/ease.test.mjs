@@ -5,15 +5,14 @@ import { test } from 'node:test';
 import { chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, ROUTES, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
 const memory = (page) => page.locator('#host-0-hosts---memoryMib');
-const saved = (page) => page.evaluate(() => localStorage.getItem('headroom.plan.v1'));
+const saved = (page) => page.evaluate(() => storedPlan());
 const press = async (page, ...keys) => { for (const key of keys) await page.keyboard.press(key); };
 
 test('at 200 % nothing is cut off, and what has the focus is in sight', async (t) => {
   // What is left of a window of 1440 × 900.
   const options = { viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 };
   const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
-  // The reports and the presentation repeat the other views.
-  for (const title of Object.keys(ROUTES).filter((key) => !['report', 'present'].includes(key))) {
+  for (const title of Object.keys(ROUTES)) {
     await openView(page, title);
     await settled(page);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -170,7 +169,6 @@ test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) =
       .filter((element) => element.tabIndex >= 0 && !element.disabled && element.checkVisibility()).length));
   for (const [view, group] of [
     ['hosts', '.tabs'],
-    ['hosts', 'nav.seg'],
     ['hosts', '[data-arrows]:has([data-host])'],
     ['plan', '.row-heads'],
     ['plan/vms', '.rows'],
@@ -185,7 +183,7 @@ test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) =
   assert.deepEqual(await stops('.losses > div:first-child'), [1]);
   await page.locator('.tabs [aria-current]').focus();
   await press(page, 'ArrowRight', 'Enter');
-  await viewOf(page, 'growth').waitFor();
+  await viewOf(page, 'down').waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -196,11 +194,11 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
     const name = await openField(page, 'plan-name');
     await name.fill(text);
     await name.blur();
-    await page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1')?.includes(`"${text}"`), text);
+    await page.waitForFunction((text) => storedPlan()?.includes(`"${text}"`), text);
     return saved(page);
   };
   const kept = (text) =>
-    page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1') === text, text, { timeout: 10_000 });
+    page.waitForFunction((text) => storedPlan() === text, text, { timeout: 10_000 });
   const first = await call('The first step');
   await openPlan(page);
   const seed = Number(process.env.SEED ?? 4_711);

@@ -113,7 +113,16 @@ export async function launchBrowser(t, options = {}) {
     await context.close();
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
+  await context.addInitScript(defineStoredPlan);
   return context;
+}
+
+/** Defines `storedPlan()` in a page. It returns the saved text of the plan in the address, or else of the last one. */
+function defineStoredPlan() {
+  globalThis.storedPlan = () => {
+    const id = /^#id=([^&]+)/.exec(location.hash)?.[1] ?? localStorage.getItem('headroom.last.v2')?.split(' ')[0];
+    return localStorage.getItem(`headroom.plan.v2.${id}`);
+  };
 }
 
 /**
@@ -195,24 +204,18 @@ export const settled = (page) =>
     { timeout: 60_000 },
   );
 
-/** The section, tab and sub-view of each route. */
+/** The section and tab of each route. */
 export const ROUTES = {
   overview: ['Overview'],
-  hosts: ['Failover', 'Host failures', 'Simulate'],
-  failures: ['Failover', 'Host failures', 'All combinations'],
-  outage: ['Failover', 'Host failures', 'Outage time'],
-  growth: ['Failover', 'Growth'],
+  hosts: ['Failover', 'Simulate'],
+  down: ['Failover', 'A host is down'],
+  add: ['Failover', 'Add VMs'],
   size: ['Failover', 'Size new hosts'],
-  checks: ['Failover', 'Checks', 'All checks'],
-  storage: ['Failover', 'Checks', 'Storage'],
-  readiness: ['Failover', 'Checks', 'Readiness'],
-  rules: ['Failover', 'Checks', 'Vendor rules'],
+  checks: ['Failover', 'Checks'],
   calculator: ['Migration', 'Calculator'],
   migration: ['Migration', 'All VMs'],
   maintenance: ['Migration', 'Patch window'],
-  calibrate: ['Migration', 'Calibrate from logs'],
   placement: ['Placement', 'Current and proposed'],
-  moves: ['Placement', 'Moves'],
   affinity: ['Placement', 'Affinity rules'],
   plan: ['Inventory', 'Hosts'],
   'plan/vms': ['Inventory', 'VMs'],
@@ -222,23 +225,38 @@ export const ROUTES = {
   'plan/notes': ['Inventory', 'Import notes'],
   preview: [],
   short: [],
-  report: [],
-  present: [],
   compare: [],
   clusters: [],
   start: [],
   new: [],
 };
 
+/** The view that contains each former one. */
+export const MERGED = {
+  storage: 'plan/storage',
+  readiness: 'checks',
+  rules: 'checks',
+  calibrate: 'migration',
+  moves: 'placement',
+  report: 'short',
+  failures: 'hosts',
+  outage: 'hosts',
+  growth: 'add',
+  present: 'short',
+};
+
 /** Opens a view by the key of its route, as editing the address would. The rest of the address stays. */
 export async function openView(page, key) {
-  if (!ROUTES[key]) throw new Error(`There is no route “${key}”.`);
+  if (!ROUTES[MERGED[key] ?? key]) throw new Error(`There is no route “${key}”.`);
   await page.evaluate((key) => {
     const parts = location.hash.slice(1).split('&').filter(Boolean);
     const at = parts.findIndex((part) => part.startsWith('/'));
     const failed = parts.filter((part) => part.startsWith('failed='));
     const before = (at < 0 ? parts : parts.slice(0, at)).filter((part) => !failed.includes(part));
+    const previous = location.hash;
     location.hash = [...before, `/${key}`, ...failed].join('&');
+    // A merged key may belong to the view that is already shown.
+    return location.hash === previous || new Promise((done) => { addEventListener('hashchange', () => setTimeout(done), { once: true }); });
   }, key);
   await viewOf(page, key).waitFor({ state: 'attached' });
 }
@@ -297,7 +315,7 @@ export const partOf = (page, title) =>
   page.locator('main section').filter({ has: page.getByRole('heading', { name: title, exact: true }) }).last();
 
 /** The view of this route, as long as it is shown. */
-export const viewOf = (page, key) => page.locator(`#view.is-${key.replace('/', '-')}`);
+export const viewOf = (page, key) => page.locator(`#view.is-${(MERGED[key] ?? key).replace('/', '-')}`);
 
 /** Opens these details and waits for what is in them: the page draws it when it is asked for. */
 export async function openDetails(details) {

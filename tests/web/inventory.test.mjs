@@ -5,10 +5,11 @@ import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, 
 import { workbook } from './workbook.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
+const unfoldChecks = (page) => page.locator('.other-checks > summary').click();
 const tile = (page, check) => page.locator(`[data-check=${check}]`);
 const upload = (page, name, content) =>
   page.locator('.menu input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
-const stored = (page, text) => page.waitForFunction((text) => localStorage.getItem('headroom.plan.v1')?.includes(text), text);
+const stored = (page, text) => page.waitForFunction((text) => storedPlan()?.includes(text), text);
 
 const PLAN = {
   format: 'headroom-plan',
@@ -23,6 +24,7 @@ test('checks and the search lead to their fields, and entering a value settles t
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await upload(page, 'plan.json', JSON.stringify(PLAN));
   await verdictOf(page).filter({ hasText: /Any 1 of 3 hosts/ }).waitFor();
+  await unfoldChecks(page);
   for (const [check, link, id, value] of [
     ['ha', 'Confirm HA', 'setting-policy-haEnabled', 'yes'],
     ['storage', 'Set the storage type', 'setting-storage-kind', 'ceph'],
@@ -30,6 +32,7 @@ test('checks and the search lead to their fields, and entering a value settles t
     await tile(page, check).getByText(link).click();
     await page.locator(`#${id}:focus`).selectOption(value);
     await openView(page, 'overview');
+    await unfoldChecks(page);
     await tile(page, check).getByText('Pass', { exact: true }).waitFor();
   }
 
@@ -73,7 +76,7 @@ test('checks and the search lead to their fields, and entering a value settles t
   await page.locator('#host-1-hosts---memoryMib').press('Control+d');
   await page.getByLabel('Plan name').fill('Exact');
   await stored(page, 'Exact');
-  const { hosts } = await page.evaluate(() => JSON.parse(localStorage.getItem('headroom.plan.v1')));
+  const { hosts } = await page.evaluate(() => JSON.parse(storedPlan()));
   assert.deepEqual(hosts.map((host) => host.memoryMib), [2_096_603, 2_096_603, 2_096_603]);
   assert.deepEqual(problems, []);
 });
@@ -89,6 +92,7 @@ test('import notes stay with the cluster, and the message only confirms the impo
   const vHost = [['Host', 'Cluster', '# Cores', '# Memory'], ['esx1', 'A', 16, 65536], ['esx2', 'A', 16, 65536]];
   await upload(page, 'export.xlsx', workbook({ vInfo, vHost }));
   await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByText('This is an example.').waitFor({ state: 'detached' });
   assert.match(await page.locator('.notice-text').innerText(), /^Opened “export.xlsx”[^.]*\.$/);
   await tile(page, 'rules').getByText('Review the import notes').click();
   const affecting = partOf(page, '1 note affects the status');
@@ -106,6 +110,7 @@ test('import notes stay with the cluster, and the message only confirms the impo
   await affecting.getByRole('button', { name: 'Mark as resolved' }).click();
   await page.getByRole('heading', { name: 'No import note affects the status' }).waitFor();
   await openView(page, 'overview');
+  await unfoldChecks(page);
   await tile(page, 'rules').getByText('Assumed', { exact: true }).waitFor();
 
   await upload(page, 'plan.json', JSON.stringify(PLAN));

@@ -12,11 +12,13 @@ test('each view has an address, and Back leads from view to view without undoing
   await viewOf(page, 'outage').getByText('Average VM per year').first().waitFor({ timeout: 30_000 });
   assert.equal(await hash(), '#/outage');
   await (await openField(page, 'plan-name')).fill('Renamed');
+  await page.waitForURL(/#id=\w+&\/plan$/);
+  const [id] = (await hash()).split('&');
   await page.goBack();
   await viewOf(page, 'outage').waitFor();
   await page.goBack();
   await viewOf(page, 'overview').waitFor();
-  assert.equal(await hash(), '#/overview');
+  await page.waitForURL((url) => url.hash === `${id}&/overview`);
   assert.equal(await page.locator('.menu > summary').innerText(), 'Renamed');
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;
@@ -47,8 +49,8 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   const machine = await context.newCDPSession(page);
   await page.getByRole('link', { name: 'Failover Can I lose a host?' }).click();
   await page.waitForFunction(() => location.hash === '#/hosts');
-  await page.getByRole('link', { name: 'Growth', exact: true }).click();
-  await page.waitForFunction(() => location.hash === '#/growth');
+  await page.getByRole('link', { name: 'Add VMs', exact: true }).click();
+  await page.waitForFunction(() => location.hash === '#/add');
   await machine.send('Emulation.setCPUThrottlingRate', { rate: 8 });
   await page.goBack();
   await viewOf(page, 'hosts').waitFor();

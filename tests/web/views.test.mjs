@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf } from './harness.mjs';
+import { includeAppendices } from './paper.mjs';
 import { importUnsafeCluster } from './sample-plans.mjs';
 
 /** The statuses on the screen, except those that are labeled as belonging to another plan or placement. */
@@ -28,13 +29,14 @@ for (const [what, options, status, prepare] of [
     const { page, problems } = await openPage(await launchBrowser(t, options), await servePage(t));
     await prepare(page);
     const found = [];
-    for (const key of Object.keys(ROUTES)) {
+    for (const key of [...Object.keys(ROUTES), 'calibrate', 'report']) {
       const expect = (holds, problem) => holds || found.push(`${key}: ${problem}`);
       await openView(page, key);
+      if (key === 'report') await includeAppendices(page);
       await settled(page);
       const filled = await page.locator('.primary:visible').allInnerTexts();
       expect(filled.length <= 1, `filled buttons: ${filled}`);
-      // The full report repeats the other views.
+      // The appendices repeat the other views.
       if (key !== 'report') await page.evaluate(() => document.querySelectorAll('main details').forEach((part) => { part.open = true; }));
       await page.waitForTimeout(100);
       await settled(page);
@@ -47,7 +49,7 @@ for (const [what, options, status, prepare] of [
         .map((element) => element.cloneNode().outerHTML));
       expect(scrolling.length === 0, `scrolls sideways: ${scrolling}`);
       const height = await page.evaluate(() => document.documentElement.scrollHeight);
-      expect(options.viewport.width < 1024 || key === 'present' || height <= options.viewport.height, `${height} pixels high`);
+      expect(options.viewport.width < 1024 || height <= options.viewport.height, `${height} pixels high`);
       const rows = await page.locator('main :is(tr, .row, .lane, .load-row)').count();
       expect(key === 'report' || rows <= 600, `${rows} rows`);
     }
@@ -160,14 +162,12 @@ test('2,000 actions of somebody who tries everything leave the page standing', a
     await page.keyboard.press('Escape');
     await page.waitForTimeout(200);
   }
-  // And it leaves the screens of a presentation.
-  await page.keyboard.press('Escape');
   await openView(page, 'overview');
   await page.waitForTimeout(2_000);
   assert.deepEqual(problems.filter((problem) => !/ERR_ABORTED|File chooser dialog/.test(problem)), []);
   // What is shown is what a fresh page says about the same plan.
   const verdict = (page) => verdictOf(page).innerText();
-  if (await page.evaluate(() => localStorage.getItem('headroom.plan.v1'))) {
+  if (await page.evaluate(() => storedPlan())) {
     // A text that is no value is no part of the plan: Undo takes it back, after whatever was done later.
     const undo = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Undo' });
     const isStale = async () => await page.locator('.verdict-card.stale').count() > 0 && await undo.isEnabled();

@@ -48,8 +48,11 @@ fn every_view_has_what_it_is_about() {
         ("migration", "id=\"vm-times\""),
         ("maintenance", "id=\"night\""),
         ("outage", "Calculating…"),
+        ("down", "Hosts that are down"),
+        ("add", "VMs to add"),
         ("growth", "id=\"frontier\""),
-        ("rules", "id=\"platforms\""),
+        ("rules", "<h2>Vendor rules</h2><p"),
+        ("calibrate", "id=\"migration-log\""),
         ("report", "class=\"part\""),
     ];
     for (view, expect) in views {
@@ -64,7 +67,8 @@ fn check_view(view: &'static str, expect: &str) {
         start: Rc::new(start(view)),
     });
     assert!(page.contains(expect), "{view}: {page}");
-    let selected = format!("is-{}\"", view.replace('/', "-"));
+    let route = crate::views::routes::find(view).expect("a route");
+    let selected = format!("is-{}\"", route.key.replace('/', "-"));
     assert!(page.contains(&selected), "{view}: {page}");
 }
 

@@ -2,14 +2,14 @@
 
 use headroom::analysis::Scope;
 use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{are, counted};
+use headroom::base::words::{are, list, verb};
 use headroom::model::Plan;
 use headroom::readiness::{self, Finding, Severity, State};
 use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
 use headroom::report::readiness::scorecard;
 use headroom::report::{Loss, rules, services};
-use headroom::rules::{Agreement, Compared};
+use headroom::rules::{Agreement, Compared, Says};
 use headroom::survival::storage::Pool;
 use headroom::survival::{QuorumAndStorage, Verdict};
 use headroom::units::DiskSpace;
@@ -82,6 +82,9 @@ fn pool_use(pool: &Pool, loss: Loss, failures: u32) -> Option<PoolUse> {
     })
 }
 
+/// The readiness check whose result is the status, which every view already shows.
+const REPEATS_VERDICT: &str = "N2";
+
 /// The results of the readiness checks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckReadiness;
@@ -132,12 +135,13 @@ impl Ask for CheckReadiness {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis().scoped(Scope::Readiness);
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
-        let mut findings: Vec<&Finding> = analysis.readiness().iter().collect();
+        let mut findings = analysis.readiness().to_vec();
+        findings.retain(|one| one.check.code != REPEATS_VERDICT);
         sort_by_key(&mut findings, |one| (one.level as u8, one.check.severity));
         let unknown = readiness::unknown_codes(plan).into_iter();
         Some(Checklist {
-            items: findings.into_iter().map(|one| item(plan, one)).collect(),
-            areas: Shared::new(scorecard(analysis.readiness())),
+            items: findings.iter().map(|one| item(plan, one)).collect(),
+            areas: Shared::new(scorecard(&findings)),
             unknown_codes: unknown.map(|code| code.to_string()).collect(),
             services: services::services(plan, answers).map(Shared::new),
         })
@@ -212,10 +216,21 @@ fn rules_title(own: &[Compared]) -> String {
     else {
         return "No rule of this platform gives an answer".to_owned();
     };
-    let (rules, word) = (
-        counted(number(worst), "rule", "rules"),
-        rules::judgement(worst).0,
-    );
+    let alike: Vec<&Compared> = own.iter().filter(|one| one.agreement == worst).collect();
+    let names = list(alike.iter().map(|one| one.rule.name), 2);
+    if worst == Agreement::Right {
+        let result = match alike
+            .iter()
+            .filter(|one| matches!(one.answer.says, Says::Yes))
+            .count()
+        {
+            0 => ": the cluster is overcommitted",
+            accepting if accepting == alike.len() => ": capacity is sufficient",
+            _ => " with the proved result",
+        };
+        return format!("{names} {}{result}", verb(number(worst), "agree"));
+    }
+    let word = rules::judgement(worst).0;
     let is_target_met =
         |one: &Compared| one.proved == Verdict::Survives && one.stranding_order.is_none();
     let scope = if worst == Agreement::YesThoughNo && own.iter().all(is_target_met) {
@@ -223,10 +238,7 @@ fn rules_title(own: &[Compared]) -> String {
     } else {
         "here"
     };
-    format!(
-        "{rules} of this platform {} {word} {scope}",
-        are(number(worst))
-    )
+    format!("{names} {} {word} {scope}", are(number(worst)))
 }
 
 impl Ask for CompareRules {

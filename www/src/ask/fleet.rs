@@ -3,15 +3,18 @@
 //! The inventory module turns the tables into plans ([`TakeEach`], [`Earlier`]). Each plan is then a
 //! separate request ([`Judge`], [`Advise`]), so that workers run in parallel.
 
+use headroom::advice::next::step::Cost;
 use headroom::base::problem::Problem;
+use headroom::format::export::ordered_moves;
 use headroom::format::import::{
     ClusterOpened, Each, Gathered, Options, each_of, gather, open_each, plans_in,
 };
 use headroom::format::report::fleet::row;
-use headroom::format::{document, plans};
 use headroom::model::Plan;
+use headroom::report::blocks::Table;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom::report::utilization::Utilization;
+use headroom::units::Memory;
 use headroom::validate::check;
 use serde::{Deserialize, Serialize};
 
@@ -29,6 +32,8 @@ pub struct Member {
     pub plan: Result<Shared<Plan>, String>,
     /// What the import assumed or skipped in this cluster.
     pub remarks: Vec<String>,
+    /// Whether the plan was edited after its import.
+    pub is_edited: bool,
 }
 
 impl Member {
@@ -37,6 +42,7 @@ impl Member {
             name: plan.name.clone(),
             plan: Ok(Shared::new(plan)),
             remarks: sentences(problems),
+            is_edited: false,
         }
     }
 
@@ -45,6 +51,7 @@ impl Member {
             name,
             plan: Err(problem.cause),
             remarks: Vec::new(),
+            is_edited: false,
         }
     }
 }
@@ -59,6 +66,8 @@ pub struct Export {
     pub members: Vec<Member>,
     /// What the import assumed or skipped in all clusters.
     pub remarks: Vec<String>,
+    /// The inputs of the client report.
+    pub report: Vec<(String, String)>,
 }
 
 impl From<Each> for Export {
@@ -73,6 +82,7 @@ impl From<Each> for Export {
         Export {
             members: each.clusters.into_iter().map(member).collect(),
             remarks: sentences(&each.problems),
+            report: Vec::new(),
         }
     }
 }
@@ -130,6 +140,8 @@ pub struct Rating {
     pub utilization: Option<u64>,
     /// The number of failures to tolerate.
     pub target: u32,
+    /// The assumption about VMs whose host is unknown, if there are any.
+    pub assumed_placement: Option<String>,
 }
 
 impl Rating {
@@ -139,6 +151,7 @@ impl Rating {
             row: FleetCluster::unanswered(name, cause.to_owned()),
             utilization: None,
             target: 1,
+            assumed_placement: None,
         }
     }
 }
@@ -158,16 +171,39 @@ impl Ask for Judge {
             row: row(&plan.name, &plan),
             utilization: cluster.and_then(|cluster| Utilization::new(cluster).percent()),
             target: cluster.map_or(1, |cluster| cluster.failures),
+            assumed_placement: cluster
+                .filter(|cluster| {
+                    cluster
+                        .vms
+                        .iter()
+                        .any(|vm| vm.unit.is_some() && vm.now().is_none())
+                })
+                .map(|_| {
+                    "VMs without a known host are assumed to be spread over the hosts.".to_owned()
+                }),
         }
     }
 }
 
+/// The fixes that a report names for each cluster.
+const MAX_FIXES: usize = 3;
+
 /// The first fix that a cluster's overview recommends.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct NextStep {
     pub title: String,
     /// Whether it takes only settings and moves.
     pub is_free: bool,
+    /// Whether it takes a purchase.
+    pub is_purchase: bool,
+    /// Whether every check passes afterward, without another import.
+    pub is_complete: bool,
+    /// The hosts and the installed memory that it adds.
+    pub added: (u64, Memory),
+    /// The fix and its main alternatives, without their plans.
+    pub fixes: Shared<Fixes>,
+    /// Every move in order, if the fix only summarizes them.
+    pub moves: Option<Shared<Table>>,
 }
 
 /// Finds the next step for the plan of one cluster.
@@ -183,11 +219,43 @@ impl Ask for Advise {
     fn answer(self, desk: &mut WorkerCache, _: &mut dyn FnMut(Self::Answer)) -> Self::Answer {
         let analysis = desk.analysis();
         let next = analysis.next_actions(&mut |_| {})?;
-        let fixes = Fixes::new(analysis.plan(), next, 1);
-        let best = fixes.options.first()?;
-        Some(NextStep {
-            title: best.change.title.clone(),
+        let (today, action) = (analysis.plan(), next.actions.first()?);
+        let mut fixes = Fixes::new(today, next, MAX_FIXES);
+        let best = fixes.options.first()?.clone();
+        fixes.options.iter_mut().for_each(|fix| fix.plan = None);
+        let installed = |plan: &Plan| {
+            let groups = plan
+                .hosts
+                .iter()
+                .map(|host| host.memory.times(host.count.into()));
+            groups.fold(Memory::ZERO, Memory::plus)
+        };
+        let moves = best
+            .change
+            .is_unordered
+            .then(|| ordered_moves(today, &action.plan));
+        let moves = moves.flatten().map(|steps| {
+            let rows = steps
+                .into_iter()
+                .map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
+            let caption = format!("Moves in {}, in order", today.name);
+            Shared::new(Table::new(
+                caption,
+                ["Step", "VM", "From", "To", "Downtime"],
+                rows,
+            ))
+        });
+        (!best.is_optional).then(|| NextStep {
+            title: best.change.title,
             is_free: best.is_free,
+            is_purchase: action.cost() == Some(Cost::Purchase),
+            is_complete: best.status.recovers() && best.plan.is_some(),
+            added: (
+                action.plan.host_count().saturating_sub(today.host_count()),
+                installed(&action.plan).minus(installed(today)),
+            ),
+            fixes: Shared::new(fixes),
+            moves,
         })
     }
 }
@@ -208,37 +276,6 @@ impl Ask for JudgeAll {
     }
 }
 
-/// Writes plans as one fleet file.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct ToFleetFile(pub Vec<Shared<Plan>>);
-
-impl Ask for ToFleetFile {
-    type Answer = String;
-
-    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
-        let documents = self.0.iter().map(|plan| document::encode_compact(plan));
-        plans::encode(plans::Kind::Fleet, documents.collect())
-    }
-}
-
-/// Reads the fleet file that this tab has stored, without the inventory module.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct ResumeFleet(pub String);
-
-impl Ask for ResumeFleet {
-    /// Empty if the text is not a fleet file.
-    type Answer = Vec<Member>;
-
-    fn answer(self, _: &mut WorkerCache, _: &mut dyn FnMut(Vec<Member>)) -> Vec<Member> {
-        let member = |text: &String| match document::decode(text) {
-            Ok(plan) => Member::new(plan, &[]),
-            Err(problem) => Member::unreadable("Damaged plan".to_owned(), problem),
-        };
-        let texts = plans::decode(&self.0).map(|(_, texts)| texts);
-        texts.iter().flatten().map(member).collect()
-    }
-}
-
 #[cfg(test)]
 pub(crate) use tests::{TWO_CLUSTERS, export, look};
 
@@ -248,7 +285,7 @@ mod tests {
     use headroom::report::fleet::Fleet;
     use test_support::wording;
 
-    use super::{Advise, Earlier, Export, Judge, JudgeAll, ResumeFleet, ToFleetFile};
+    use super::{Advise, Earlier, Export, Judge, JudgeAll};
     use crate::ask::fixes::FindFixes;
     use crate::ask::inventory::{Look, Seen};
     use crate::ask::{Ask, WorkerCache, at_once};
@@ -318,16 +355,5 @@ mod tests {
             step.title,
             at_once(FindFixes, &plan).options[0].change.title
         );
-    }
-
-    #[test]
-    fn a_fleet_file_restores_every_plan() {
-        let desk = &mut WorkerCache::default();
-        let plans = export().members.into_iter().flat_map(|member| member.plan);
-        let plans: Vec<_> = plans.collect();
-        let text = ToFleetFile(plans.clone()).answer(desk, &mut |_| {});
-        let restored = ResumeFleet(text).answer(desk, &mut |_| {}).into_iter();
-        assert_eq!(restored.flat_map(|one| one.plan).collect::<Vec<_>>(), plans);
-        assert_eq!(ResumeFleet("{".to_owned()).answer(desk, &mut |_| {}), []);
     }
 }

@@ -14,6 +14,7 @@
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`placement`] | Proposed placements and the fewest moves |
 //! | [`growth`] | The VMs that can be added with no other change |
+//! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`checks`] | Storage capacity, readiness and vendor rules |
 //! | [`texts`] | Links, plan files and exports |
 //! | [`inventory`] | Import previews and imports |
@@ -22,6 +23,7 @@
 //! | [`size`] | The hosts that a new cluster needs |
 //! | [`learn`] | Calibration from migration logs |
 //! | [`fleet`] | The status of each cluster in an inventory |
+//! | [`fleet_file`] | A fleet as a file and as a link |
 //!
 //! The main module handles requests about [`Plans`]. It loads in parts, each with the first request
 //! that needs it ([`Part`]). A separate module reads inventories ([`Files`]).
@@ -39,6 +41,7 @@ pub mod desk;
 pub mod failure;
 pub mod fixes;
 pub mod fleet;
+pub mod fleet_file;
 pub mod growth;
 pub mod inventory;
 pub mod learn;
@@ -50,6 +53,7 @@ pub mod size;
 pub mod tables;
 pub mod texts;
 pub mod topics;
+pub mod what_if;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -154,6 +158,8 @@ questions! {
     /// Questions that never wait for a connection: the verdict, and what keeps the plan.
     Verdicts, First of Plans:
     assess::Assess,
+    fleet_file::ResumeFleet,
+    fleet_file::ToFleetFile,
     texts::Resume,
     texts::ToDocument,
     texts::ToPlanFile,
@@ -176,8 +182,8 @@ questions! {
     failure::ListFailures,
     fleet::Judge,
     fleet::JudgeAll,
-    fleet::ResumeFleet,
-    fleet::ToFleetFile,
+    fleet_file::ReadFleetLink,
+    fleet_file::ToFleetLink,
     proposal_link::ReadProposal,
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,
@@ -189,10 +195,11 @@ questions! {
     /// Questions of the other views, and of dialogs.
     Views, Views of Plans:
     failure::EstimateOutage,
+    what_if::AddVms,
+    what_if::RemoveHosts,
     pairs::Pairs,
     topics::Topic,
     placement::ComparePlacements,
-    placement::ListMoves,
     checks::StorageUse,
     checks::CheckReadiness,
     checks::CompareRules,

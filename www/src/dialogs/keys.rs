@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::kit::Dialog;
 use crate::views::routes::ROUTES;
 
-const OTHERS: [(&str, &str); 14] = [
+const OTHERS: [(&str, &str); 13] = [
     ("Ctrl+Z", "Undo"),
     ("Ctrl+Shift+Z", "Redo"),
     ("Ctrl+V", "Import the clipboard"),
@@ -23,7 +23,6 @@ const OTHERS: [(&str, &str); 14] = [
     ),
     ("Ctrl+D", "Copy the value from the cell above"),
     ("Esc", "Discard what you typed in a cell"),
-    ("P", "Start the presentation"),
     ("/", "Search the rows of this view"),
     ("?", "Show this list"),
 ];
@@ -31,7 +30,7 @@ const OTHERS: [(&str, &str); 14] = [
 /// The list of keys.
 pub fn keys(on_close: Callback<()>) -> Html {
     let views = ROUTES.iter().filter_map(|route| {
-        let mut place = vec![route.section.entry().0, route.tab, route.title];
+        let mut place = vec![route.section.entry().0, route.title];
         place.dedup();
         let keys = format!("G, then {}", route.letter?.to_uppercase());
         Some((keys, place.join(" › ")))

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::inputs::Inputs;
 use super::layout::details;
+use super::printed_rows::PrintedRows;
 use super::row::{BriefRow, GroupRow, summary_headers};
 use crate::browser::grid;
 use crate::browser::page::{focus_soon, follow_arrows};
@@ -109,6 +110,9 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
         <Card {title} {subtitle} {actions} class="groups">
             if !found.is_empty() {
                 { heads(groups, window.scrolls(), &inputs.dispatch) }
+            }
+            if window.scrolls() {
+                <PrintedRows {groups} rows={found.clone()} inputs={inputs.clone()} />
             }
             <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"), window.flies().then_some("flies"))} onscroll={window.onscroll()}
                 onkeydown={|event: KeyboardEvent| grid::follow_key(&event)}

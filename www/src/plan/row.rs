@@ -26,11 +26,16 @@ pub fn summary_headers(groups: Groups) -> [&'static str; 3] {
     }
 }
 
-fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
-    let texts = match groups {
+/// The cells below [`summary_headers`].
+pub fn summary_texts(groups: Groups, at: usize, plan: &Plan) -> Option<[String; 3]> {
+    match groups {
         Groups::Hosts => plan.hosts.get(at).map(|host| host_summary(plan, at, host)),
         Groups::Vms => plan.vms.get(at).map(|vm| vm_summary(plan, vm)),
-    };
+    }
+}
+
+fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
+    let texts = summary_texts(groups, at, plan);
     let cell = |text: String| {
         html! { <span class="row-fact">{ if text.is_empty() { "–".to_owned() } else { text } }</span> }
     };

@@ -18,23 +18,25 @@ mod migration;
 mod overview;
 mod paper;
 mod placement;
-mod present;
+mod print_header;
 mod problems;
 pub mod readiness;
 pub mod routes;
+mod sheets;
 mod sizing;
 mod start;
 mod topic;
 mod under_pointer;
 pub mod verdict;
+mod what_if;
 
 use yew::Html;
 
 use crate::page::{Page, to_input};
 use crate::plan;
 pub use fixes::proposal_banner;
+pub use print_header::print_header;
 pub use problems::problems;
-use routes::PRESENT;
 
 type Draw = fn(Page<'_>) -> Html;
 
@@ -43,32 +45,24 @@ fn renderer(key: &str) -> Option<Draw> {
     Some(match key {
         "overview" => overview::overview,
         "hosts" => hosts::hosts,
-        "failures" => failure::combinations,
-        "outage" => failure::outage,
-        "growth" => growth::growth,
+        "down" => what_if::host_down_view,
+        "add" => what_if::add_vms_view,
         "size" => sizing::sizing,
         "checks" => checks::all_checks,
-        "storage" => checks::storage,
-        "readiness" => readiness::readiness,
-        "rules" => checks::vendor_rules,
         "calculator" => migration::calculator,
         "migration" => migration::all_vms,
         "maintenance" => migration::patch_window,
-        "calibrate" => migration::calibrate,
         "placement" => placement::placement,
-        "moves" => placement::moves,
         "affinity" => plan::affinity,
         "plan" => plan::hosts,
         "plan/vms" => plan::vms,
-        "plan/storage" => plan::storage,
+        "plan/storage" => checks::storage,
         "plan/network" => plan::network,
         "plan/policy" => plan::policy,
         "plan/notes" => plan::notes,
         "clusters" => clusters::clusters,
         "compare" => compare::compare,
-        "short" => paper::short,
-        "report" => paper::whole,
-        PRESENT => present::present,
+        "short" => paper::report,
         "start" => start::start,
         "new" => start::check_my_cluster,
         "preview" => fixes::preview,
@@ -87,7 +81,7 @@ pub fn draw(route: &routes::Route, page: Page<'_>) -> Html {
 mod tests {
     #[test]
     fn every_route_has_a_view() {
-        for route in &super::routes::ROUTES {
+        for route in super::routes::ROUTES {
             assert!(super::renderer(route.key).is_some(), "{}", route.key);
         }
     }

@@ -59,35 +59,29 @@ pub struct Route {
     /// The name in addresses.
     pub key: &'static str,
     pub section: Section,
-    /// The tab. Consecutive views with the same tab are switched by their titles.
-    pub tab: &'static str,
+    /// The name of its tab.
     pub title: &'static str,
     /// The heading and the line below it. Without them, the view draws its own heading.
     pub heading: Option<(&'static str, &'static str)>,
     /// The letter that opens the view after “G”.
     pub letter: Option<char>,
-    /// Whether the full report contains the view.
-    pub in_report: bool,
+    /// Its title as an appendix of the report, if it can be one.
+    pub appendix: Option<&'static str>,
     /// Whether the view is about the open cluster.
     pub needs_cluster: bool,
 }
 
 impl Route {
-    const fn new(key: &'static str, section: Section, tab: &'static str) -> Route {
+    const fn new(key: &'static str, section: Section, title: &'static str) -> Route {
         Route {
             key,
             section,
-            tab,
-            title: tab,
+            title,
             heading: None,
             letter: None,
-            in_report: false,
+            appendix: None,
             needs_cluster: true,
         }
-    }
-
-    const fn titled(self, title: &'static str) -> Route {
-        Route { title, ..self }
     }
 
     const fn heading(mut self, heading: &'static str, line: &'static str) -> Route {
@@ -100,8 +94,8 @@ impl Route {
         self
     }
 
-    const fn reported(mut self) -> Route {
-        self.in_report = true;
+    const fn appendix(mut self, title: &'static str) -> Route {
+        self.appendix = Some(title);
         self
     }
 
@@ -111,47 +105,52 @@ impl Route {
     }
 }
 
-/// The key of the presentation.
-pub const PRESENT: &str = "present";
+/// Former views: the released key, the key of the view with its content, and its shortcut.
+///
+/// The address keeps the released key, so that the view can lead with that content.
+pub const MERGED: &[(&str, &str, Option<char>)] = &[
+    ("failures", "hosts", Some('f')),
+    ("outage", "hosts", Some('u')),
+    ("growth", "add", Some('g')),
+    ("storage", "plan/storage", Some('t')),
+    ("readiness", "checks", Some('d')),
+    ("rules", "checks", Some('r')),
+    ("calibrate", "migration", None),
+    ("moves", "placement", Some('v')),
+    ("report", "short", Some('w')),
+    ("present", "short", Some('e')),
+];
+
+/// The address of the fleet's printable report.
+pub const CLIENT_REPORT: &str = "clusters/report";
 
 /// Every view, in the order of the navigation.
-pub static ROUTES: [Route; 31] = {
+pub static ROUTES: &[Route] = {
     use Section::{
         Compare, Failover, Fleet, Inventory, Migration, Overview, Placement, Report, Start,
     };
-    [
+    &[
         Route::new("overview", Overview, "Overview").letter('o'),
-        Route::new("hosts", Failover, "Host failures")
-            .titled("Simulate")
+        Route::new("hosts", Failover, "Simulate")
             .heading(
                 "What happens when a host fails?",
                 "Simulated failures do not change your cluster.",
             )
             .letter('h')
-            .reported(),
-        Route::new("failures", Failover, "Host failures")
-            .titled("All combinations")
+            .appendix("Host failures"),
+        Route::new("down", Failover, "A host is down")
             .heading(
-                "How many hosts can fail?",
-                "Results for each number of failures and for each pair of hosts.",
+                "A host is down. What now?",
+                "Nothing here changes your inventory.",
             )
-            .letter('f')
-            .reported(),
-        Route::new("outage", Failover, "Host failures")
-            .titled("Outage time")
+            .letter('x'),
+        Route::new("add", Failover, "Add VMs")
             .heading(
-                "How long are VMs down after a failure?",
-                "All times are estimates.",
+                "Can I add these VMs?",
+                "Nothing changes until you add them to the inventory.",
             )
-            .letter('u')
-            .reported(),
-        Route::new("growth", Failover, "Growth")
-            .heading(
-                "How many more VMs fit?",
-                "The capacity that failover needs stays reserved.",
-            )
-            .letter('g')
-            .reported(),
+            .letter('i')
+            .appendix("Headroom and growth"),
         Route::new("size", Failover, "Size new hosts")
             .heading(
                 "How many hosts do I need?",
@@ -160,36 +159,11 @@ pub static ROUTES: [Route; 31] = {
             .letter('n')
             .standalone(),
         Route::new("checks", Failover, "Checks")
-            .titled("All checks")
             .heading(
                 "What was checked?",
                 "The status is the worst result of these checks.",
             )
             .letter('y'),
-        Route::new("storage", Failover, "Checks")
-            .titled("Storage")
-            .heading(
-                "Do the disks survive a failure?",
-                "Capacity and redundancy of the VM storage.",
-            )
-            .letter('t')
-            .reported(),
-        Route::new("readiness", Failover, "Checks")
-            .titled("Readiness")
-            .heading(
-                "Is the rest of the stack ready?",
-                "Hardware, network and services. These do not affect the status.",
-            )
-            .letter('d')
-            .reported(),
-        Route::new("rules", Failover, "Checks")
-            .titled("Vendor rules")
-            .heading(
-                "What would the vendors' rules say?",
-                "Admission rules compared with the proved result.",
-            )
-            .letter('r')
-            .reported(),
         Route::new("calculator", Migration, "Calculator")
             .heading(
                 "How long is a VM down when it moves?",
@@ -203,32 +177,21 @@ pub static ROUTES: [Route; 31] = {
                 "Estimates for the VMs and the network of this cluster.",
             )
             .letter('m')
-            .reported(),
+            .appendix("Migration times"),
         Route::new("maintenance", Migration, "Patch window")
             .heading(
-                "How long does patching take?",
+                "Does patching fit my window?",
                 "A rolling update drains, patches and refills each host.",
             )
             .letter('a')
-            .reported(),
-        Route::new("calibrate", Migration, "Calibrate from logs").heading(
-            "How fast are your real migrations?",
-            "Measured migrations narrow the estimates.",
-        ),
+            .appendix("Patch window"),
         Route::new("placement", Placement, "Current and proposed")
             .heading(
                 "Where should each VM run?",
                 "The current placement beside the one that Headroom proposes.",
             )
             .letter('l')
-            .reported(),
-        Route::new("moves", Placement, "Moves")
-            .heading(
-                "Which VMs must move?",
-                "The fewest migrations that let the cluster meet its target.",
-            )
-            .letter('v')
-            .reported(),
+            .appendix("Placement"),
         Route::new("affinity", Placement, "Affinity rules").heading(
             "Which VMs run together or apart?",
             "Hard rules also apply after a failure.",
@@ -272,13 +235,12 @@ pub static ROUTES: [Route; 31] = {
             "What would this change do?",
             "Your inventory stays as it is until you mark a previewed change as done.",
         ),
-        Route::new("short", Report, "Summary")
-            .heading("Report", "One page for a manager.")
+        Route::new("short", Report, "Report")
+            .heading(
+                "Report",
+                "One page for a manager, with the details that you select.",
+            )
             .letter('s'),
-        Route::new("report", Report, "Full report")
-            .heading("Report", "Every result, for printing or as a PDF.")
-            .letter('w'),
-        Route::new(PRESENT, Report, "Presentation").letter('e'),
         Route::new("start", Start, "Start").standalone(),
         Route::new("new", Start, "Check my cluster")
             .heading(
@@ -291,13 +253,31 @@ pub static ROUTES: [Route; 31] = {
 
 /// The view with this key. A key may continue after a slash, as in `present/3`.
 pub fn find(key: &str) -> Option<&'static Route> {
-    let exact = |key: &str| ROUTES.iter().find(|route| route.key == key);
+    let exact = |key: &str| {
+        let merged = MERGED.iter().find(|(old, ..)| *old == key);
+        let key = merged.map_or(key, |(_, new, _)| new);
+        ROUTES.iter().find(|route| route.key == key)
+    };
     exact(key).or_else(|| exact(key.split('/').next()?))
+}
+
+/// Every key that an address can have, with its shortcut.
+fn keys() -> impl Iterator<Item = (&'static str, Option<char>)> {
+    let merged = MERGED.iter().map(|(key, _, letter)| (*key, *letter));
+    ROUTES
+        .iter()
+        .map(|route| (route.key, route.letter))
+        .chain(merged)
+}
+
+/// The key that a letter opens after “G”.
+pub fn shortcut(letter: char) -> Option<&'static str> {
+    keys().find_map(|(key, own)| (own == Some(letter)).then_some(key))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{ROUTES, find};
+    use super::{find, keys, shortcut};
 
     #[test]
     fn released_addresses_and_shortcuts_open_their_views() {
@@ -305,22 +285,18 @@ mod tests {
                         storage:t growth:g readiness:d rules:r compare:c clusters:k short:s \
                         report:w present:e";
         for (key, letter) in released.split(' ').filter_map(|pair| pair.split_once(':')) {
-            let route = find(key).expect(key);
-            assert_eq!((route.key, route.letter), (key, letter.chars().next()));
+            assert!(find(key).is_some(), "{key}");
+            assert_eq!(letter.chars().next().and_then(shortcut), Some(key));
         }
-        assert_eq!(find("present/3").map(|route| route.key), Some("present"));
+        assert_eq!(find("present/3").map(|route| route.key), Some("short"));
     }
 
     #[test]
     fn keys_and_shortcuts_are_unique() {
-        for (at, route) in ROUTES.iter().enumerate() {
-            for earlier in &ROUTES[..at] {
-                assert_ne!(route.key, earlier.key);
-                assert!(
-                    route.letter.is_none() || route.letter != earlier.letter,
-                    "{}",
-                    route.key
-                );
+        for (at, (key, letter)) in keys().enumerate() {
+            for earlier in keys().take(at) {
+                assert_ne!(key, earlier.0);
+                assert!(letter.is_none() || letter != earlier.1, "{key}");
             }
         }
     }

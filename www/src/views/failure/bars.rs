@@ -1,5 +1,6 @@
 //! Draws a [`LoadChart`]: named host bars with a scale and a limit line.
 
+use headroom::base::words::capitalised;
 use yew::prelude::*;
 
 use crate::kit::chart::width_class;
@@ -52,7 +53,7 @@ pub fn axis(chart: &LoadChart) -> Html {
     let step = chart.ticks.get(1).map_or(1.0, |(at, _)| *at);
     let tick = |(number, (at, label)): (usize, &(f32, String))| {
         let (needed, distance) = if *at > limit {
-            (label.clone(), 2.0 * (at - limit))
+            (label.clone(), at - limit)
         } else if limit - at < step * 2.0 {
             (format!("{reach}{label}"), limit - at)
         } else if number % 2 == 1 {
@@ -162,7 +163,7 @@ pub fn bar_cells(bar: &LoadBar, is_proposed: bool) -> Html {
                     </g>
                 </svg>
             </span>
-            <span key={bar.value.clone()} class={classes!("load-value", is_bad.then_some("broken"))}>{ &bar.value }</span>
+            <span key={bar.value.clone()} class={classes!("load-value", is_bad.then_some("broken"), (bar.state == BarState::Maintenance).then_some("soft"))}>{ &bar.value }</span>
             <span class="hidden">{ &bar.description }</span>
         </>
     }
@@ -203,7 +204,7 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
         ),
         (
             "is-restarted",
-            any(|bar| bar.restarted.is_some()).then(|| "Restarted here".to_owned()),
+            any(|bar| bar.restarted.is_some()).then(|| capitalised(chart.arrival.phrase())),
         ),
         (
             "is-misfit",

@@ -33,6 +33,9 @@ fn step(change: &Change, label: &'static str) -> Html {
         <div class="next-step">
             <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label }</span></div>
             { lines(shown) }
+            if change.is_unordered {
+                <p class="caption">{ "This summary does not give the order of the moves." }</p>
+            }
             if !others.is_empty() {
                 <p class="caption">{ "The preview in the web app lists the other parts of this change." }</p>
             }
@@ -40,13 +43,15 @@ fn step(change: &Change, label: &'static str) -> Html {
     }
 }
 
+/// The status of the plan.
 #[derive(Properties, PartialEq)]
-struct BestFixProps {
-    status: SummaryStatus,
+pub struct BestFixProps {
+    pub status: SummaryStatus,
 }
 
+/// Searches for fixes, and shows the best one.
 #[component]
-fn BestFix(props: &BestFixProps) -> Html {
+pub fn BestFix(props: &BestFixProps) -> Html {
     let search = use_fixes();
     let fixes = search.fixes.as_ref().filter(|_| search.is_done);
     html! {
@@ -60,7 +65,8 @@ fn BestFix(props: &BestFixProps) -> Html {
     }
 }
 
-fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
+/// The best fix, with its alternatives and what it leaves open.
+pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     let others = fixes.options.iter().skip(1).take(MAX_OTHERS);
     let others: Vec<&str> = others.map(|other| other.change.title.as_str()).collect();
