@@ -57,6 +57,8 @@ function controlWorkers() {
     set(receive) {
       let searching;
       const filter = (event) => {
+        // The loader sends the compiled module, which is no result.
+        if (!Array.isArray(event.data)) return receive(event);
         const [request, isFinal] = event.data;
         if (!isFinal) searching = request;
         if (held && isFinal && request === searching) held.push(() => this.onmessage && receive(event));
