@@ -67,8 +67,11 @@ pub fn follow_address(model: &Model, dispatch: &Callback<Action>) {
     open(Some(model), Box::new(done));
 }
 
-/// Reads a saved fleet with its edits. `None` means that this browser does not have it.
-pub fn read_fleet(id: Id, then: Box<dyn FnOnce(Option<Result<Clusters, Refusal>>)>) {
+/// A saved fleet, or `None` if this browser does not have it.
+type ReadFleet = Option<Result<Clusters, Refusal>>;
+
+/// Reads a saved fleet with its edits.
+pub fn read_fleet(id: Id, then: Box<dyn FnOnce(ReadFleet)>) {
     let Some(request) = library(|library| library.open_fleet(&id)) else {
         return then(None);
     };
