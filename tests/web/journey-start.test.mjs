@@ -49,6 +49,7 @@ test('four Proxmox hosts with Ceph and three VM sizes get their verdict in ten s
   // The same hosts have the capacity without Ceph, so its memory decided the verdict.
   await openView(page, 'new');
   await describeCluster(page, journey(), () => button(page, 'SAN or NAS').click());
+  await page.locator('.other-checks', { has: capacity }).locator('summary').click();
   await capacity.getByText('Pass').waitFor();
 
   await page.locator('header.top').getByRole('button', { name: 'Undo' }).click();
