@@ -125,9 +125,9 @@ pub fn address_warning(page: Page<'_>) -> Html {
         }
     };
     html! {
-        <section class="notice address-warning no-print" aria-label="About this address">
+        <section class="address-warning no-print" aria-label="About this address">
             { Icon::Info.html() }
-            <p class="notice-text"><b>{ result }</b>{ format!(" {reason} Ask the sender to use Share.") }</p>
+            <p><b>{ result }</b>{ format!(" {reason} Ask the sender to use Share.") }</p>
             if !model.is_unknown_address() {
                 <button type="button" class="quiet" onclick={sends(page.dispatch, Action::DismissWarning)}
                     aria-label="Hide this note">{ "✕" }</button>
