@@ -7,7 +7,7 @@ use crate::assess::{Answers, Assessment, Basis, assess_with_restart};
 use crate::cluster::probe_vm;
 use crate::model::Plan;
 use crate::packing::budget;
-use crate::placement::Answer;
+use crate::placement::{self, Answer};
 use crate::scheduler::RestartCheck;
 use crate::settings::{Effort, PolicyInForce};
 use crate::survival::Verdict;
@@ -102,8 +102,8 @@ pub(super) fn decide_with_restart(
     restart: Option<&RestartCheck>,
 ) -> Assessment {
     let short = effort.to_decide(plan);
-    let assessment = assess_with_restart(plan, short, restart);
-    let Some(answers) = assessment.answers.as_ref().filter(|_| short != effort) else {
+    let mut assessment = assess_with_restart(plan, short, restart);
+    let Some(answers) = assessment.answers.as_mut().filter(|_| short != effort) else {
         return assessment;
     };
     let is_provisional = answers.planned == Answer::Undecided && answers.basis != Basis::Given;
@@ -119,7 +119,13 @@ pub(super) fn decide_with_restart(
         failures: short.failures,
         ..effort
     };
-    assess_with_restart(plan, for_headroom, Some(&answers.restart))
+    if answers.planned == Answer::Undecided {
+        return assess_with_restart(plan, for_headroom, Some(&answers.restart));
+    }
+    let cluster = &answers.cluster;
+    answers.headroom =
+        placement::headroom(cluster, cluster.failures, &answers.planned, for_headroom);
+    assessment
 }
 
 /// Whether it is known if one more VM fits, which distinguishes Safe from Tight.

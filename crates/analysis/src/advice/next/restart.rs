@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::change::{placed, places};
+use super::super::judge::proposed;
 use super::super::moves::moves_towards;
 use super::super::recommendation::names::vm_labels;
 use super::super::recommendation::{Change, Recommendation};
@@ -38,7 +39,7 @@ pub(super) fn fixes<'a>(
     // Anything but a rule would avoid a host without the disks only by chance.
     let searches: &[Search] = match &now.answers.restart.finding {
         Some(finding) if !finding.misplaced.is_empty() => &[preferences],
-        _ => &[scheduler_mode, priority, moves, preferences],
+        _ => &[mode_with_placement, priority, moves, preferences],
     };
     let searches = searches.iter().filter(move |_| is_needed);
     let found =
@@ -55,15 +56,41 @@ fn passes(action: &Action) -> bool {
         && action.then.answers.spread_concern().is_none()
 }
 
+/// Another scheduler mode. A plan without current hosts may also need the placement that is proposed for that mode.
+fn mode_with_placement(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
+    let alone = scheduler_mode(plan, answers, effort).filter(passes);
+    if alone.is_some()
+        || answers.basis != Basis::Planned
+        || answers.restart.state == RestartState::Pass
+    {
+        return alone;
+    }
+    offered_modes(plan).into_iter().find_map(|mode| {
+        let mut changed = plan.clone();
+        changed.policy.scheduler = Some(mode);
+        let passing =
+            proposed(&changed, effort).filter(|one| one.restart.state == RestartState::Pass)?;
+        let moved = moves(plan, &passing, effort)?;
+        if passes(&moved) {
+            return Some(moved);
+        }
+        Some(moved.followed_by(scheduler_mode(&moved.plan, &moved.then.answers, effort)?))
+    })
+}
+
+/// The modes to choose from. A platform with a single scheduler has no setting for it.
+fn offered_modes(plan: &Plan) -> Vec<Scheduler> {
+    let mut modes = plan.schedulers().to_vec();
+    modes.retain(|mode| *mode != Scheduler::Any);
+    if modes.len() > 1 { modes } else { Vec::new() }
+}
+
 fn scheduler_mode(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
-    let modes = plan.schedulers().iter().copied();
-    let modes: Vec<Scheduler> = modes.filter(|mode| *mode != Scheduler::Any).collect();
     let succeeds = |mode: &Scheduler| {
         let simulator = answers.simulator.with_scheduler(*mode);
         simulator.passes(&answers.cluster, answers.assumed_placement())
     };
-    // A platform with a single scheduler has no setting for it.
-    let offered = modes.iter().copied().filter(|_| modes.len() > 1);
+    let offered = offered_modes(plan).into_iter();
     let mut actions = offered.filter(succeeds).filter_map(|mode| {
         let mut proposed = plan.clone();
         proposed.policy.scheduler = Some(mode);

@@ -188,3 +188,24 @@ fn a_large_vm_gets_a_priority_before_anything_moves() {
     );
     assert!(found.actions[0].then.summary.status.recovers());
 }
+
+#[test]
+fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
+    let sizes = [
+        12, 16, 48, 16, 8, 12, 8, 16, 4, 16, 4, 32, 24, 12, 4, 8, 4, 24, 24, 48, 6, 16, 6, 32,
+    ];
+    let mut plan = plain(
+        &[68, 68, 68, 73, 68, 69, 68, 68],
+        &sizes.map(|gib| (gib, 0)),
+    );
+    plan.platform = PlatformId::KvmPacemaker;
+    (plan.policy.scheduler, plan.policy.anti_affinity_is_hard) = (None, Some(true));
+    for (at, vm) in plan.vms.iter_mut().enumerate() {
+        vm.current_hosts.clear();
+        vm.anti_affinity = (at < 8).then(|| format!("pair{}", at / 2));
+    }
+    let first = &next(&plan, Effort::THOROUGH).unwrap().actions[0];
+    assert!(matches!(first.steps[..], [Step::Move(_)]));
+    assert!(matches!(first.fixes[..], [Fix::SetScheduler(_)]));
+    assert_eq!(first.then.summary.status, SummaryStatus::Safe);
+}
