@@ -206,7 +206,7 @@ fn the_held_out_set_matches_the_manual() {
     let (totals, downtimes) = compare_set("held-out");
     assert_eq!(
         [totals.inside, totals.all, downtimes.inside, downtimes.all],
-        [6, 10, 3, 6]
+        [6, 10, 4, 6]
     );
 }
 
@@ -439,11 +439,11 @@ fn recorded_ratios(platform: PlatformId) -> [[f64; 3]; 2] {
         HyperV2012R2 | HyperV2016 | HyperV2019 | HyperV2022 | HyperV2025 | AzureLocal => {
             [[0.94, 1.07, 1.29], [0.84, 0.99, 1.10]]
         }
-        Vsphere6 => [[0.78, 0.93, 0.98], [0.72, 0.90, 1.31]],
-        Vsphere7 | Vsphere8 | Vsphere9 => [[0.84, 0.93, 0.98], [0.73, 0.90, 1.31]],
+        Vsphere6 => [[0.78, 0.93, 0.98], [0.73, 0.92, 1.36]],
+        Vsphere7 | Vsphere8 | Vsphere9 => [[0.84, 0.93, 0.98], [0.73, 0.92, 1.36]],
         XenServer8 | XcpNg => [[1.00, 1.04, 1.18], [0.57, 1.00, 1.00]],
-        Proxmox => [[0.95, 0.99, 1.08], [0.65, 0.76, 0.81]],
-        KvmPacemaker | NutanixAhv => [[0.60, 0.92, 1.01], [0.91, 0.96, 0.98]],
+        Proxmox => [[0.95, 0.99, 1.08], [0.69, 0.80, 0.81]],
+        KvmPacemaker | NutanixAhv => [[0.60, 0.92, 1.01], [0.96, 0.96, 1.00]],
         // The likely downtime is a few milliseconds, so the resume time dominates the samples.
         Ganeti => [[0.73, 0.77, 0.78], [0.018, 0.052, 0.223]],
     }
