@@ -151,13 +151,13 @@ test('everyday tasks', async (t) => {
     await answer(page, 'v0 is down. Make 1 move, then start it.');
     assert.equal(user.steps, 3);
     const [move, ...rest] = await steps(page);
-    const [, vm, from, to] = /^Live migrate (v[12]) from (h[12]) to (h[12])$/.exec(move);
+    const [, vm, from, to] = /^Live migrate the VM “(v[12])” from (h[12]) to (h[12])$/.exec(move);
     assert.deepEqual(rest, [`Start v0 on ${from}`]);
     assert.equal(await partOf(page, 'If another host fails').locator('.pill').innerText(), 'Not safe');
     await assertAccessible(page);
     assert.ok((await copy(page, 'Copy commands')).includes(`Name = '${vm}'; From = '${from}'; To = '${to}'`));
     assert.match(await copy(page, 'Copy as text for a ticket'), /\n2\. Start v0 on h\d\. First make sure that h0 is powered off or fenced/);
-    assert.match((await receive(await share(page), steps)).join('\n'), /^Live migrate \S+ from (\S+) to \S+\nStart \S+ on \1$/);
+    assert.match((await receive(await share(page), steps)).join('\n'), /^Live migrate the VM “\S+” from (\S+) to \S+\nStart \S+ on \1$/);
   });
 
   await t.test('a prediction can be corrected, and a host can be drained or retired', async () => {
@@ -171,7 +171,7 @@ test('everyday tasks', async (t) => {
     for (const [action, text, risk] of [['Drain it', 'drain', 'During the reboot'], ['Retire it', 'retire', 'Without h0']]) {
       await button(page, action).click();
       await answer(page, `Yes, you can ${text} h0.`);
-      assert.deepEqual(await steps(page), ['Live migrate v0 from h0 to h1']);
+      assert.deepEqual(await steps(page), ['Live migrate the VM “v0” from h0 to h1']);
       await partOf(page, risk).waitFor();
     }
     assert.match(await receive(await share(page), (other) => other.locator('#answer h2').innerText()), /^Yes, you can retire/);

@@ -74,7 +74,10 @@ impl Instruction {
                     "First make sure that {from} is powered off or fenced, and that HA has not started the VM."
                 ),
             ),
-            MoveMethod::Live => (format!("Live migrate {vm} from {from} to {to}"), downtime),
+            MoveMethod::Live => (
+                format!("Live migrate the VM “{vm}” from {from} to {to}"),
+                downtime,
+            ),
             MoveMethod::Quick => (
                 format!("Suspend {vm} on {from} and resume on {to}"),
                 downtime,
