@@ -39,7 +39,13 @@ pub(super) fn fixes<'a>(
     // Anything but a rule would avoid a host without the disks only by chance.
     let searches: &[Search] = match &now.answers.restart.finding {
         Some(finding) if !finding.misplaced.is_empty() => &[preferences],
-        _ => &[mode_with_placement, priority, moves, preferences],
+        _ => &[
+            scheduler_mode,
+            priority,
+            moves,
+            preferences,
+            mode_with_placement,
+        ],
     };
     let searches = searches.iter().filter(move |_| is_needed);
     let found =
@@ -56,14 +62,10 @@ fn passes(action: &Action) -> bool {
         && action.then.answers.spread_concern().is_none()
 }
 
-/// Another scheduler mode. A plan without current hosts may also need the placement that is proposed for that mode.
+/// For a plan without current hosts, another scheduler mode together with the placement that is proposed for it.
 fn mode_with_placement(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
-    let alone = scheduler_mode(plan, answers, effort).filter(passes);
-    if alone.is_some()
-        || answers.basis != Basis::Planned
-        || answers.restart.state == RestartState::Pass
-    {
-        return alone;
+    if answers.basis != Basis::Planned || answers.restart.state == RestartState::Pass {
+        return None;
     }
     offered_modes(plan).into_iter().find_map(|mode| {
         let mut changed = plan.clone();
