@@ -49,20 +49,19 @@
 
 mod api;
 mod compat;
+mod facade;
 pub mod format;
 #[cfg(feature = "js")]
 pub mod js;
 
-pub use headroom_analysis::{proof, readiness, rules, sizing, what_if};
-pub use headroom_assess::{assess, scheduler};
-pub use headroom_model::{base, model, settings, units};
+pub use facade::{
+    advice, assess, base, chart, cluster, migration, model, outage, placement, proof, readiness,
+    report, rules, scheduler, settings, sizing, survival, units, validate, what_if,
+};
 #[doc(hidden)]
-pub use headroom_solver::packing;
-pub use headroom_solver::{cluster, survival};
+pub use facade::{analysis, packing};
 
 pub use api::{Section, analyze, read_clusters, read_plan, to_json, to_text};
-#[doc(hidden)]
-pub use headroom_analysis::analysis;
 #[doc(inline)]
 pub use {
     headroom_analysis::analysis::Analysis,
@@ -81,14 +80,3 @@ pub use {
 #[doc(hidden)]
 #[allow(deprecated)]
 pub use compat::{audit, blame, capacity, demand, entry, explain, problem, quorum, ranges};
-
-// `compat` adds former names to these modules. Rustdoc gets the originals, with their documentation.
-#[cfg(not(doc))]
-pub use compat::{advice, chart, migration, outage, placement, report, validate};
-#[cfg(doc)]
-pub use {
-    headroom_analysis::{advice, outage},
-    headroom_assess::migration,
-    headroom_solver::{placement, validate},
-    headroom_text::{chart, report},
-};

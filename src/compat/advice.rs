@@ -1,13 +1,11 @@
 //! Purchase, move and growth advice, with its former names.
 
-pub use headroom_analysis::advice::*;
-
 #[doc(hidden)]
 pub use self::smallest::smallest_host;
 
 /// Modified copies of a plan.
 pub mod change {
-    pub use headroom_analysis::advice::change::*;
+    use headroom_analysis::advice::change::*;
 
     use crate::model::{HostGroup, Plan};
     use crate::units::Memory;
@@ -26,15 +24,13 @@ pub mod change {
 
 /// The fewest moves that make a cluster safe.
 pub mod moves {
-    pub use headroom_analysis::advice::moves::*;
-
     #[doc(hidden)]
     pub use headroom_analysis::advice::moves::MoveMethod as Way;
 }
 
 /// The smallest additional host that makes a cluster safe.
 pub mod smallest {
-    pub use headroom_analysis::advice::smallest::*;
+    use headroom_analysis::advice::smallest::*;
 
     use crate::model::{HostGroup, Plan};
     use crate::settings::Effort;

@@ -1,26 +1,18 @@
 //! Chart geometry, with its former names.
 
-pub use headroom_text::chart::*;
-
 /// Bars over time.
 pub mod bars {
-    pub use headroom_text::chart::bars::*;
-
     #[doc(hidden)]
     pub use crate::chart::drawing::Tone;
 }
 
 /// The chart of two VM sizes.
 pub mod frontier {
-    pub use headroom_text::chart::frontier::*;
-
     aliases! { Plot = chart::Drawing; }
 }
 
 /// The chart of host load.
 pub mod hosts {
-    pub use headroom_text::chart::hosts::*;
-
     /// The size class of a VM, overhead included.
     #[doc(hidden)]
     #[deprecated = "use `headroom::chart::drawing::Tone`"]
@@ -71,7 +63,7 @@ pub mod hosts {
 
 /// The chart of survived failures.
 pub mod levels {
-    pub use headroom_text::chart::levels::*;
+    use headroom_text::chart::levels::*;
 
     use crate::chart::FULL;
     use crate::survival::{Level, Verdict};

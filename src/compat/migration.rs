@@ -1,6 +1,6 @@
 //! Migration times, with their former names.
 
-pub use headroom_assess::migration::*;
+use headroom_assess::migration::*;
 
 #[doc(hidden)]
 pub use self::quick::NoThroughput;
@@ -51,7 +51,7 @@ pub mod drain {
 
 /// Ranges of migration times.
 pub mod band {
-    pub use headroom_assess::migration::band::*;
+    use headroom_assess::migration::band::*;
 
     use crate::migration::{Environment, range};
     use crate::model::{Plan, VmGroup};
@@ -71,7 +71,7 @@ pub mod band {
 
 /// The throughput available to migrations.
 pub mod goodput {
-    pub use headroom_assess::migration::goodput::*;
+    use headroom_assess::migration::goodput::*;
 
     use crate::settings::NetworkInForce;
     use crate::units::{BitRate, ByteRate};
@@ -105,8 +105,6 @@ pub mod goodput {
 
 /// Changes that make a live migration converge.
 pub mod help {
-    pub use headroom_assess::migration::help::*;
-
     #[doc(hidden)]
     pub use headroom_assess::migration::help::Change as Way;
 
@@ -123,16 +121,12 @@ pub mod network {
 
 /// Saved-state migration.
 pub mod quick {
-    pub use headroom_assess::migration::quick::*;
-
     #[doc(hidden)]
     pub use headroom_assess::migration::quick::Obstacle as NoThroughput;
 }
 
 /// Schedules for draining and patching hosts.
 pub mod schedule {
-    pub use headroom_assess::migration::schedule::*;
-
     aliases! { Tried = migration::schedule::Trial; }
 }
 

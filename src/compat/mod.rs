@@ -70,8 +70,6 @@ pub mod problem {
 
 /// Plan validation, with the limits that are now in `model::bounds`.
 pub mod validate {
-    pub use headroom_solver::validate::*;
-
     #[doc(hidden)]
     pub use crate::model::bounds::{
         MOST_CPUS, MOST_HOST_MEMORY, MOST_HOSTS, MOST_VM_MEMORY, MOST_VMS,

@@ -1,7 +1,5 @@
 //! Outage timelines and availability, with their former names.
 
-pub use headroom_analysis::outage::*;
-
 #[doc(hidden)]
 pub use self::timeline::boot;
 #[doc(hidden)]
@@ -46,8 +44,6 @@ impl Habits {
 
 /// The restarts after a host failure, over time.
 pub mod timeline {
-    pub use headroom_analysis::outage::timeline::*;
-
     use std::time::Duration;
 
     use crate::compat::migration::workload::WorkloadInForce;

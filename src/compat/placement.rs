@@ -1,7 +1,5 @@
 //! N+k placement, with the bin-packing modules that are now in `packing`.
 
-pub use headroom_solver::placement::*;
-
 #[doc(hidden)]
 pub use crate::cluster::Planned;
 #[doc(hidden)]

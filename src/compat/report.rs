@@ -1,14 +1,10 @@
 //! The text of the answers, with its former names.
 
-pub use headroom_text::report::*;
-
 #[doc(hidden)]
 pub use crate::base::Status;
 
 /// Notes, tables and charts.
 pub mod blocks {
-    pub use headroom_text::report::blocks::*;
-
     #[doc(hidden)]
     pub use crate::chart::Drawing;
 
@@ -17,8 +13,6 @@ pub mod blocks {
 
 /// Text about host load.
 pub mod hosts {
-    pub use headroom_text::report::hosts::*;
-
     use crate::assess::{Answers, FailureOutcome};
     use crate::chart::hosts::{HostBar, HostChart};
     use crate::units::significant;
@@ -41,8 +35,6 @@ pub mod hosts {
 
 /// Text about each number of failures.
 pub mod levels {
-    pub use headroom_text::report::levels::*;
-
     #[doc(hidden)]
     pub use crate::chart::levels::Survived;
 
@@ -61,8 +53,6 @@ pub mod levels {
 
 /// Text about migration times.
 pub mod migration {
-    pub use headroom_text::report::migration::*;
-
     use crate::assess::Answers;
     use crate::base::words::{verb, vms};
     use crate::compat::migration::HostDrain;
@@ -113,8 +103,6 @@ pub mod migration {
 
 /// Text about the moves that make a cluster safe.
 pub mod moves {
-    pub use headroom_text::report::moves::*;
-
     /// The column headers for [`MoveRow`].
     #[doc(hidden)]
     #[deprecated = "the last column is now called Downtime"]
@@ -123,8 +111,6 @@ pub mod moves {
 
 /// Names, counts and amounts within sentences.
 pub mod words {
-    pub use headroom_text::report::words::*;
-
     #[doc(hidden)]
     pub use crate::base::words::{counted, list, vms};
 }

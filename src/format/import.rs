@@ -8,7 +8,26 @@ mod compat;
 
 #[doc(hidden)]
 pub use self::compat::*;
-pub use headroom_import::*;
+pub use headroom_import::{
+    Choice, Cluster, ClusterKind, ClusterOpened, Content, Controls, DecodedText, Draft, Each, File,
+    Gathered, HostsFrom, Input, Kind, Opened, Options, Preview, Progress, ReportedSlots, Row,
+    Sheet, Sources, Wanted, decode_text, detect_and_open, detect_and_open_each,
+    detect_and_open_text, each_in, each_of, formats_described, gather, gather_telling,
+    leaves_rows_out, may_be_titles, open, open_each, own_part, places_read, plans_in,
+};
+
+#[doc(hidden)]
+pub use headroom_import::{open_with_progress, preview_with_progress};
+
+/// Parses delimited text into rows of cells, following RFC 4180.
+pub mod csv {
+    pub use headroom_import::csv::read;
+}
+
+/// Imports a cluster in Ganeti's text format.
+pub mod ganeti {
+    pub use headroom_import::ganeti::{looks_like, open};
+}
 
 use crate::assess::assess;
 use crate::base::problem::Problem;

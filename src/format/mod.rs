@@ -34,4 +34,5 @@ pub mod what_if;
 #[doc(hidden)]
 #[allow(deprecated)]
 pub use crate::compat::format::{markup, wire};
-pub use headroom_document::{code, document, limits, link, plans};
+pub use crate::facade::{document, limits, link, plans};
+pub use headroom_document::code;

@@ -10,13 +10,13 @@ use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 
-use super::document::bound;
 use super::estimate::{EstimateInput, EstimateReport};
 use super::export::{Exported, kinds};
 use super::report::{
     self, FailoverCapacity, Migration, Opened, OpenedClusters, Options, Part, Placement,
 };
 use super::sizing::{Sizing, SizingOptions};
+use headroom_document::document::bound;
 
 /// A plan file of any version.
 struct PlanDocument;

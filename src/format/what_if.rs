@@ -10,8 +10,8 @@ use super::report::{Number, Summary};
 use super::{code, document};
 use crate::advice::moves::MoveMethod;
 use crate::base::problem::{Place, Problem};
-use crate::report::what_if::{conditions, headline};
 use crate::what_if::{Change, Obstacle, Steps, WhatIf};
+use headroom_text::report::what_if::{conditions, headline};
 
 /// The value of the `format` field.
 pub const FORMAT: &str = "headroom-what-if";

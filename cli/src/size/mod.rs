@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use headroom::format::import::{Gathered, Kind, gather};
 use headroom::format::text::Outline;
 use headroom::format::{code, document, link, plans};
-use headroom::report::sizing::{
-    breakdown_table, explanation, headline, needs_table, parameters_table, table, title,
-};
 use headroom::sizing::{Parameter, Sizing, size_with_progress};
 use headroom::{Effort, Opened, Plan};
+use headroom_text::report::sizing::{
+    breakdown_table, explanation, headline, needs_table, parameters_table, table, title,
+};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Found};

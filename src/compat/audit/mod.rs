@@ -3,7 +3,9 @@
 //! The product does not call these two. They have no replacement, and the tests use them, so they are
 //! not deprecated.
 
-pub use headroom_solver::audit::*;
+pub use headroom_solver::audit::{
+    Claimed, Violation, completed, moves, outcome, placement, planned, restarts, withheld,
+};
 
 mod refutation;
 #[doc(hidden)]

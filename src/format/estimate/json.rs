@@ -9,10 +9,10 @@ use crate::migration::band::Unsure;
 use crate::migration::estimate::{Estimate, LinkResult, RequiredLink, Scenario};
 use crate::model::platform::MoveTool;
 use crate::report::migration::estimate::assumptions;
-use crate::report::migration::evidence;
 use crate::settings::NetworkInForce;
 use crate::settings::choices::Choice;
 use crate::units::Memory;
+use headroom_text::report::migration::evidence;
 
 /// The migration times of one VM, for the requested workload or else for a typical one.
 #[derive(Debug, Clone, PartialEq, Serialize)]

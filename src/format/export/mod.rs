@@ -27,7 +27,6 @@ use crate::analysis::Analysis;
 use crate::assess::{Answers, Assessment};
 use crate::chart::curves::curves;
 use crate::chart::{Drawing, hosts::hosts};
-use crate::migration::timeout;
 use crate::model::Plan;
 use crate::packing::bounds::Reason;
 use crate::placement::Answer;
@@ -37,6 +36,7 @@ use crate::report::blocks::{Block, TextSection};
 use crate::report::placement::{self, PlacementRow};
 use crate::report::{levels, migration, operations, pairs, restarts, summary, title};
 use crate::settings::Effort;
+use headroom_assess::migration::timeout;
 
 /// A file to be saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

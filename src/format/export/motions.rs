@@ -8,11 +8,11 @@ use crate::assess::Answers;
 use crate::cluster::{HostIndex, VmIndex};
 use crate::migration::band::Bands;
 use crate::migration::precopy::{Migration, outcome};
-use crate::migration::timeout::{self, Overrun};
 use crate::migration::{Environment, VmInputs};
 use crate::model::platform::MoveTool;
 use crate::model::{MigrationMethod, Plan, Power, StorageKind, VmGroup};
 use crate::units::duration;
+use headroom_assess::migration::timeout::{self, Overrun};
 
 /// Builds the moves of one plan's scripts.
 pub(super) struct Motions<'a> {

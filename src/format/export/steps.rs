@@ -6,10 +6,10 @@ use crate::advice::moves::{
     Advice, Move, MoveMethod, MoveTime, Moves, between, move_times, moves_towards,
 };
 use crate::assess::Answers;
-use crate::migration::{Environment, timeout};
 use crate::model::Plan;
 use crate::placement::Answer;
 use crate::report;
+use headroom_assess::migration::{Environment, timeout};
 
 /// The moves from where the VMs run now to the proposed placement.
 pub(super) fn to_planned(plan: &Plan, answers: &Answers) -> Runbook {

@@ -10,7 +10,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::Value;
 
 use super::{Clusters, Number, Report};
-use crate::format::document::bound;
+use headroom_document::document::bound;
 
 impl JsonSchema for Number {
     fn inline_schema() -> bool {

@@ -8,10 +8,10 @@ use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::assess::checks::{self, CheckState};
 use crate::model::MemoryBasis;
-use crate::report::fleet::failures_tolerated;
 use crate::report::probe;
 use crate::settings::choices::Choice;
 use crate::survival::Verdict;
+use headroom_text::report::fleet::failures_tolerated;
 
 /// The verdict for the plan's target.
 #[derive(Debug, Clone, PartialEq, Serialize)]

@@ -8,9 +8,9 @@ use crate::base::Status;
 use crate::base::sorting::sort_by_key;
 use crate::chart::hosts::{BarState, HostBar, hosts};
 use crate::report::blocks::Cell;
-use crate::report::{self, levels, migration, placement};
 use crate::survival::Verdict;
 use crate::units::{count, significant};
+use headroom_text::report::{self, levels, migration, placement};
 
 /// The hosts in the chart, without details.
 const MAX_BARS: usize = 3;

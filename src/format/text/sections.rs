@@ -9,7 +9,7 @@ use crate::format::report::Options;
 use crate::report::blocks::{Table, TextSection};
 use crate::report::moves::MovesText;
 use crate::report::words::named;
-use crate::report::{self, advice, failure, operations, predicted};
+use headroom_text::report::{self, advice, failure, operations, predicted};
 
 /// The topics of advice that show their tables without details. The others show their headline.
 const MAIN_TOPICS: [&str; 2] = ["next", "hosts"];

@@ -8,12 +8,12 @@ use headroom::readiness::{self, Finding, Severity, State};
 use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
 use headroom::report::readiness::scorecard;
-use headroom::report::{Loss, rules, services};
 use headroom::rules::{Agreement, Compared, Says};
 use headroom::survival::storage::Pool;
 use headroom::survival::{QuorumAndStorage, Verdict};
 use headroom::units::DiskSpace;
 use headroom::validate;
+use headroom_text::report::{Loss, rules, services};
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};

@@ -4,9 +4,9 @@ use headroom::Analysis;
 use headroom::format::export::{moves_between, preferences_between};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
-use headroom::report::verified_headroom;
 use headroom::settings::Effort;
 use headroom::survival::Verdict;
+use headroom_text::report::verified_headroom;
 use serde::{Deserialize, Serialize};
 
 use super::deepen::levels_of;

@@ -1,7 +1,7 @@
 //! The worker request for the VMs that can be added with no other change.
 
 use headroom::format::report::fleet::needs_longer_search;
-use headroom::report::{HeadroomText, verified_headroom};
+use headroom_text::report::{HeadroomText, verified_headroom};
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};

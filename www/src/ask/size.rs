@@ -2,15 +2,15 @@
 
 use headroom::model::{Plan, PlatformId, Protection, VmGroup};
 use headroom::report::blocks::Block;
-use headroom::report::sizing::{
-    breakdown_table, demand, explanation, needs_table, parameters_table, title,
-};
 use headroom::settings::Effort;
 use headroom::settings::choices::Choice;
 use headroom::sizing::{
     Design, HostDetails, HostModel, Request, Resource, Sizing, SizingOption, Totals, size,
 };
 use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent, count};
+use headroom_text::report::sizing::{
+    breakdown_table, demand, explanation, needs_table, parameters_table, title,
+};
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};

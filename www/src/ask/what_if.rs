@@ -1,6 +1,5 @@
 //! Worker requests that run the core's what-if for new VMs, and for hosts that leave the cluster.
 
-use headroom::advice::recommendation::Recommendation;
 use headroom::base::problem::Problem;
 use headroom::cluster::VmIndex;
 use headroom::model::{Plan, fresh_name, member_called, member_name};
@@ -8,6 +7,7 @@ use headroom::settings::Effort;
 use headroom::units::shown;
 use headroom::what_if::{Change, WhatIf, what_if};
 use headroom::{Analysis, SummaryStatus};
+use headroom_analysis::advice::recommendation::Recommendation;
 use serde::{Deserialize, Serialize};
 
 use super::{Ask, WorkerCache};

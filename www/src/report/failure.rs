@@ -4,10 +4,10 @@ use headroom::assess::{FailureResult, Failures};
 use headroom::base::Status;
 use headroom::base::words::{counted, vms};
 use headroom::cluster::{Cluster, Dimension, HostIndex};
-use headroom::report::failure::tone;
 use headroom::report::levels::{before_any_failure, sentence};
 use headroom::settings::Effort;
 use headroom::survival::{Cause, FailureOutcome, Health, Verdict, VmOutcome};
+use headroom_text::report::failure::tone;
 use serde::{Deserialize, Serialize};
 
 use super::load::{Changes, Loads};

@@ -8,10 +8,10 @@ use headroom::advice::next::{Action, Fix, Lack, Outlook, Step};
 use headroom::assess::checks::SummaryStatus;
 use headroom::base::words::{counted, list};
 use headroom::model::Plan;
-use headroom::report::advice::{action_remarks, action_sentences, fix_sentence};
 use headroom::report::migration::rounded_time;
 use headroom::report::verdict;
 use headroom::settings::choices::Choice;
+use headroom_text::report::advice::{action_remarks, action_sentences, fix_sentence};
 use serde::{Deserialize, Serialize};
 
 use super::change::Change;

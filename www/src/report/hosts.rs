@@ -6,13 +6,13 @@ use headroom::base::words::vms;
 use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
-use headroom::report::failure::{describe, failure};
 use headroom::report::hosts::load;
 use headroom::report::predicted::{self, BY_RESERVATION};
 use headroom::report::words::exact_memory;
 use headroom::scheduler::{Evidence, PredictionKind};
 use headroom::survival::{FailureOutcome, VmOutcome};
 use headroom::units::{Memory, Percent, count};
+use headroom_text::report::failure::{describe, failure};
 use serde::{Deserialize, Serialize};
 
 use super::failure::{Finding, changes, evaluate, expected_loads, hosts};

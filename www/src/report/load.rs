@@ -4,13 +4,13 @@ use headroom::assess::Answers;
 use headroom::assess::checks::words::{memory_up, shortfall, vm_names};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, vms};
-use headroom::chart::{FULL, labeled_memory_ticks};
 use headroom::cluster::{
     Cluster, Dimension, HostIndex, Placement, Rooms, Size, UnitIndex, VmIndex,
 };
 use headroom::packing::bounds::{Shortage, nearest_shortage};
 use headroom::report::hosts::load;
 use headroom::units::{Memory, count};
+use headroom_text::chart::{FULL, labeled_memory_ticks};
 use serde::{Deserialize, Serialize};
 
 const GIB: i64 = 1 << 20;

@@ -6,9 +6,9 @@ use headroom::outage::availability::{Method, Year};
 use headroom::outage::worst;
 use headroom::report::advice::describe;
 use headroom::report::blocks::{Block, TextSection};
-use headroom::report::failure::problem;
 use headroom::report::migration::{rounded_time, time_cell};
 use headroom::settings::ranges::Range;
+use headroom_text::report::failure::problem;
 use serde::{Deserialize, Serialize};
 
 /// The main estimates, and the charts behind them.

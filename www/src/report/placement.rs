@@ -10,7 +10,6 @@ use headroom::cluster::{Placement, VmIndex};
 use headroom::migration::band::{Band, Bands};
 use headroom::model::Plan;
 use headroom::placement::Answer;
-use headroom::report::advice::{action_remarks, judged_moves};
 use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
 use headroom::report::migration::time_cell;
 use headroom::report::moves::moves as describe_moves;
@@ -18,6 +17,7 @@ use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
 use headroom::units::count;
 use headroom::{Analysis, Summary};
+use headroom_text::report::advice::{action_remarks, judged_moves};
 use serde::{Deserialize, Serialize};
 
 use super::change::Change;
@@ -445,7 +445,7 @@ fn cells(band: &Band) -> [Cell; 2] {
 
 /// The table of alternative placements.
 pub fn alternatives(analysis: &Analysis) -> Option<TextSection> {
-    let table = headroom::report::advice::alternative_placements(analysis)?;
+    let table = headroom_text::report::advice::alternative_placements(analysis)?;
     Some(TextSection {
         headline: String::new(),
         blocks: vec![Block::Table(table)],

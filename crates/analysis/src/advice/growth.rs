@@ -193,7 +193,3 @@ fn other_forecasts(plan: &Plan, failures: u32, effort: Effort) -> Option<Otherwi
         }),
     })
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::MAX_MONTHS as MOST_MONTHS;

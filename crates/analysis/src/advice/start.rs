@@ -175,7 +175,3 @@ fn with_vm_on(plan: &Plan, size: ProbeVm, host: &str) -> Plan {
     }
     plan
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::MAX_STARS as MOST_STARS;

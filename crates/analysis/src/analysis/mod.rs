@@ -361,6 +361,7 @@ impl<'a> Analysis<'a> {
     }
 
     /// The fix that consists of moves, with those moves, if the restart check needs others than [`Analysis::moves`].
+    #[doc(hidden)]
     pub fn moves_for_checks(&self) -> Option<(&Action, &moves::Moves)> {
         let after = match self.judged_moves()? {
             (moves::Advice::Safe, _) => self.answers()?.summary(),

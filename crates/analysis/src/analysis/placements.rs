@@ -69,6 +69,7 @@ impl Analysis<'_> {
 
     /// The preferences, and the schedulers that they are for. If none suit all of
     /// [`Analysis::preference_schedulers`], they are for the scheduler that the verdict assumes.
+    #[doc(hidden)]
     pub fn preferences_with_schedulers(&self) -> Option<(Preferences, Vec<Scheduler>)> {
         let modes = self.preference_schedulers();
         let found = self.preferences_for(&modes)?;

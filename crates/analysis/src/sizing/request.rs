@@ -103,6 +103,7 @@ pub struct Request {
 
 impl Request {
     /// Adds the platform or the version with this key, and returns whether there is one.
+    #[doc(hidden)]
     pub fn add_platform(&mut self, key: &str) -> bool {
         let (platform, version) = (PlatformId::from_key(key), PlatformVersion::from_key(key));
         self.platforms.extend(platform);
@@ -111,12 +112,14 @@ impl Request {
     }
 
     /// The keys that [`Request::set_storage`] accepts.
+    #[doc(hidden)]
     pub fn storage_keys() -> Vec<&'static str> {
         let kinds = STORAGE_KINDS.iter().map(|kind| kind.word().key);
         [HYPERCONVERGED].into_iter().chain(kinds).collect()
     }
 
     /// Selects the storage with this key, and returns whether there is one.
+    #[doc(hidden)]
     pub fn set_storage(&mut self, key: &str) -> bool {
         self.storage = StorageKind::of_key(key).filter(|kind| STORAGE_KINDS.contains(kind));
         self.is_hyperconverged = key == HYPERCONVERGED;

@@ -386,7 +386,3 @@ fn goodput(migration: &Migration) -> f64 {
 fn left_of(bytes: f64, migration: &Migration, writer: &Writer) -> f64 {
     writer.distinct_bytes(bytes / goodput(migration))
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::MAX_ROUNDS as MOST_ROUNDS;

@@ -163,6 +163,7 @@ impl Prediction {
     }
 
     /// The host without its disks to which the scheduler sends a VM.
+    #[doc(hidden)]
     pub fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
         self.misplaced
             .iter()
@@ -171,6 +172,7 @@ impl Prediction {
     }
 
     /// The running VMs that are stopped and booted again without changing their host.
+    #[doc(hidden)]
     pub fn rebooted_in_place(&self) -> impl Iterator<Item = (VmIndex, Option<HostIndex>)> {
         let all = self.rebooted.iter().map(|(vm, host)| (*vm, Some(*host)));
         all.filter(|one| !self.displaced.contains(one))

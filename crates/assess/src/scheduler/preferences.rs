@@ -48,6 +48,7 @@ pub struct Preferences {
 
 impl Preferences {
     /// The number of VMs that get a preference or a restriction.
+    #[doc(hidden)]
     pub fn vm_count(&self) -> usize {
         let restricted = self.restrictions.iter().map(|rule| rule.vm);
         self.list

@@ -193,6 +193,7 @@ impl Simulator {
     }
 
     /// Whether VMs with a higher priority restart first.
+    #[doc(hidden)]
     pub fn orders_by_priority(&self) -> bool {
         self.orders_by_priority
     }

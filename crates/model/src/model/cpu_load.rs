@@ -9,6 +9,7 @@ use crate::units::Megahertz;
 
 impl Plan {
     /// The vCPUs of all running VMs.
+    #[doc(hidden)]
     pub fn running_vcpus(&self) -> u64 {
         let running = self.vms.iter().filter(|vm| vm.power == Power::Running);
         running
@@ -25,6 +26,7 @@ impl Plan {
     }
 
     /// Ties the load to the present VMs, unless it is tied already. Call this before adding or removing VMs.
+    #[doc(hidden)]
     pub fn pin_cpu_load(&mut self) {
         if let Some((load, vcpus)) = self.cpu_measurement() {
             self.policy.cpu_load_vm_sum = self.vm_load_sum(vcpus).map(megahertz);
@@ -34,6 +36,7 @@ impl Plan {
     }
 
     /// The expected load of some VM groups. `None`: no load was measured.
+    #[doc(hidden)]
     pub fn cpu_load_of_vms<'a>(
         &self,
         vms: impl IntoIterator<Item = &'a VmGroup>,
@@ -53,17 +56,20 @@ impl Plan {
     }
 
     /// The expected load of all running VMs. `None`: no load was measured.
+    #[doc(hidden)]
     pub fn running_cpu_load(&self) -> Option<Megahertz> {
         self.cpu_load_of_vms(self.vms.iter().filter(|vm| vm.power == Power::Running))
     }
 
     /// The cores of a host that are available to VMs.
+    #[doc(hidden)]
     pub fn cores_for_vms(&self, host: &HostGroup) -> u32 {
         host.cores
             .saturating_sub(self.policy.reserved_cores.unwrap_or(0))
     }
 
     /// The expected load of this many vCPUs. `None`: no load was measured.
+    #[doc(hidden)]
     pub fn cpu_load_of(&self, vcpus: u64) -> Option<Megahertz> {
         let (load, measured) = self.cpu_measurement()?;
         let scaled = (load * u128::from(vcpus)).div_ceil(measured);
@@ -71,6 +77,7 @@ impl Plan {
     }
 
     /// The most vCPUs whose expected load fits in a capacity. `None`: no load was measured.
+    #[doc(hidden)]
     pub fn vcpus_within(&self, capacity: Megahertz) -> Option<u64> {
         let (load, measured) = self.cpu_measurement()?;
         let vcpus = (u128::from(capacity.mhz()) * measured).checked_div(load)?;

@@ -9,6 +9,7 @@ impl Plan {
     }
 
     /// A host's name without the domain that the hosts share.
+    #[doc(hidden)]
     pub fn short_host_name<'a>(&self, name: &'a str) -> &'a str {
         let domain = self.shared_domain().unwrap_or_default();
         name.strip_suffix(domain).unwrap_or(name)

@@ -63,16 +63,19 @@ pub enum NoteResult {
 
 impl ImportNote {
     /// Whether the note records that the import guessed the platform.
+    #[doc(hidden)]
     pub fn is_platform_guess(&self) -> bool {
         self.code == Some(ASSUMED_PLATFORM)
     }
 
     /// Whether the note concerns only powered-off VMs. It counts as [`NoteResult::Unread`] if the plan counts them.
+    #[doc(hidden)]
     pub fn is_about_stopped_vms(&self) -> bool {
         self.code == Some(STOPPED_VMS)
     }
 
     /// Whether the note reports disks or devices that other hosts cannot reach.
+    #[doc(hidden)]
     pub fn is_about_local_storage(&self) -> bool {
         self.code == Some(LOCAL_STORAGE)
     }

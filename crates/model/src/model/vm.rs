@@ -244,6 +244,7 @@ impl VmGroup {
     }
 
     /// Binds the VM to its host, because no other host has its storage, a network or a device.
+    #[doc(hidden)]
     pub fn bind_by_access(&mut self) {
         if !self.host_bound && self.current_hosts.len() == 1 {
             self.host_bound = true;
@@ -252,11 +253,13 @@ impl VmGroup {
     }
 
     /// Whether the VM is bound only until other hosts get its storage, networks and devices.
+    #[doc(hidden)]
     pub fn is_bound_by_access(&self) -> bool {
         self.host_bound && !self.storage_hosts.is_empty()
     }
 
     /// Reverses [`VmGroup::bind_by_access`].
+    #[doc(hidden)]
     pub fn share_access(&mut self) {
         if self.is_bound_by_access() {
             self.host_bound = false;
@@ -271,6 +274,7 @@ impl VmGroup {
     }
 
     /// The possible owners that reach the VM's storage; empty: all hosts. If none does, the storage decides.
+    #[doc(hidden)]
     pub fn usable_hosts(&self) -> Cow<'_, [String]> {
         if self.storage_hosts.is_empty() {
             return Cow::Borrowed(&self.possible_owners);

@@ -164,7 +164,3 @@ impl<T: Into<String>> From<T> for Cell {
         }
     }
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::TextSection as AdviceText;

@@ -408,7 +408,3 @@ pub fn into_lots(mut kinds: Vec<KindIndex>) -> Vec<Batch> {
         })
         .collect()
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::{Assignment as Put, Batch as Lot};

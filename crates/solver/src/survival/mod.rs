@@ -259,13 +259,6 @@ pub fn failing_set(
     }
 }
 
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ClusterHealth as Standing, Health as Footing, PlacementState as Situation,
-    QuorumAndStorage as Ground, VmOutcome as Fate,
-};
-
 #[cfg(test)]
 mod tests {
     use super::{Effort, PlacementState, TestBudget, Verdict, survives_with};

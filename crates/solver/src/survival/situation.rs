@@ -302,7 +302,3 @@ impl<'a> PlacementState<'a> {
         self.cluster.unit_indices().all(&mut finds_room)
     }
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::PlacementState as Situation;

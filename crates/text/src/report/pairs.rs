@@ -257,7 +257,3 @@ fn places(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<Range<usize>> {
     }
     places
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::MAX_HOSTS as MOST_HOSTS;

@@ -1,9 +1,6 @@
 //! Renders drains, maintenance windows and outages, for plans with operations settings.
 
 use headroom::assess::Answers;
-use headroom::migration::schedule::{
-    Doubt, Short, Step, Wave, Way, bands, explain_waves, rolling_update,
-};
 use headroom::model::Plan;
 use headroom::outage::availability::{Method, chance, year};
 use headroom::outage::{Class, timelines};
@@ -12,6 +9,9 @@ use headroom::settings::Effort;
 use headroom::settings::priors::Unsure;
 use headroom::survival::Cause;
 use headroom::units::duration;
+use headroom_assess::migration::schedule::{
+    Doubt, Short, Step, Wave, Way, bands, explain_waves, rolling_update,
+};
 
 use super::{host_names, refutation};
 

@@ -10,10 +10,10 @@ use headroom::migration::basis::Basis;
 use headroom::migration::estimate::Scenario;
 use headroom::migration::{Environment, Outcome, VmInputs, goodput, migration_times};
 use headroom::model::Plan;
-use headroom::report::migration::{evidence, rounded_time};
 use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, count, significant};
 use headroom::{Memory, estimate};
+use headroom_text::report::migration::{evidence, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};

@@ -11,8 +11,8 @@ use headroom::chart::drawing::Row;
 use headroom::cluster::HostIndex;
 use headroom::migration::schedule::{Lane, PatchNight, Way};
 use headroom::report::blocks::Block;
-use headroom::report::migration::{effects, rounded_time};
 use headroom::report::operations::rolling_update;
+use headroom_text::report::migration::{effects, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::ResultCard;

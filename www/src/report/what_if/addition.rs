@@ -9,12 +9,12 @@ use headroom::base::Status;
 use headroom::base::words::{capitalised, counted, list, vms};
 use headroom::cluster::{HostIndex, VmIndex};
 use headroom::model::Plan;
-use headroom::report::advice::{action_remarks, fix_sentence};
 use headroom::report::blocks::Table;
 use headroom::report::utilization::Utilization;
-use headroom::report::what_if::conditions;
 use headroom::what_if::{Obstacle, WhatIf};
 use headroom::{Summary, SummaryStatus};
+use headroom_text::report::advice::{action_remarks, fix_sentence};
+use headroom_text::report::what_if::conditions;
 use serde::{Deserialize, Serialize};
 
 use super::parts::{Headline, Instruction, assumption, chart, moves};

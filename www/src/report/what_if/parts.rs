@@ -7,9 +7,9 @@ use headroom::base::words::list;
 use headroom::cluster::{Cluster, VmIndex};
 use headroom::migration::migration_times;
 use headroom::report::migration::rounded_time;
-use headroom::report::what_if::conditions;
 use headroom::report::words::unit_name;
 use headroom::what_if::{Steps, WhatIf};
+use headroom_text::report::what_if::conditions;
 use serde::{Deserialize, Serialize};
 
 use crate::report::change::Line;

@@ -110,6 +110,7 @@ impl Check {
     }
 
     /// Whether this is a restart check that would fail if the platform did not overcommit memory.
+    #[doc(hidden)]
     pub fn is_overcommitted(&self) -> bool {
         self.kind == CheckKind::Restart && self.effect == Some(RestartEffect::Overcommitted)
     }

@@ -195,11 +195,13 @@ impl Answers {
     }
 
     /// The check that an even spread does not pass, if the plan has no current placement.
+    #[doc(hidden)]
     pub fn spread_concern(&self) -> Option<&Check> {
         self.findings.spread.as_ref().map(|spread| &spread.check)
     }
 
     /// Where the VMs are assumed to run: the tested placement, unless an even spread gives a worse result.
+    #[doc(hidden)]
     pub fn assumed_placement(&self) -> &Placement {
         let even = self
             .findings

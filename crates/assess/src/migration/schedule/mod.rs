@@ -429,7 +429,3 @@ impl Schedule {
         bytes.fold(0, u64::saturating_add)
     }
 }
-
-// The names in earlier releases.
-#[doc(hidden)]
-pub use self::MAX_AT_ONCE as MOST_AT_ONCE;

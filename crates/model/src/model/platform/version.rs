@@ -82,6 +82,7 @@ impl PlatformId {
     }
 
     /// The keys and facts of this platform and its versions, for a selection list.
+    #[doc(hidden)]
     pub fn choices(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
         let versions = self
             .versions()

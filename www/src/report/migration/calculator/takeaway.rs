@@ -4,9 +4,9 @@ use std::cmp::Ordering;
 
 use headroom::migration::Outcome;
 use headroom::migration::help::Change;
-use headroom::report::migration::{effects, rounded_time};
 use headroom::settings::NetworkInForce;
 use headroom::units::significant;
+use headroom_text::report::migration::{effects, rounded_time};
 
 use super::{AtSpeed, ethernet};
 

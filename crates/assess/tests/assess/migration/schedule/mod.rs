@@ -15,12 +15,12 @@ pub(crate) mod votes;
 
 use headroom::assess::Answers;
 use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{
-    HostSchedule, PatchNight, Schedule, drain_host, explain_waves, rolling_update,
-};
 use headroom::migration::{Environment, goodput};
 use headroom::model::{Plan, PlatformId};
 use headroom::settings::Effort;
+use headroom_assess::migration::schedule::{
+    HostSchedule, PatchNight, Schedule, drain_host, explain_waves, rolling_update,
+};
 use test_support::replay::schedule::{Flaw, Rules, schedule as check};
 use test_support::wording;
 

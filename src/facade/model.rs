@@ -1,0 +1,42 @@
+//! The plan model.
+
+pub use headroom_model::model::{
+    AfterFailure, CheckKind, ClusterManager, Costs, Disk, DynamicMemoryCount, FailoverPolicy,
+    FailureOrder, FailureUnit, HostGroup, HostLabels, HostState, ImportNote, MemoryBasis,
+    MigrationMethod, MigrationNetwork, NoteResult, Numbering, Operations, PlacementRule, Plan,
+    Platform, PlatformId, PlatformVersion, Pool, PortRole, Ports, Power, Priority, ProbeVm,
+    Protection, QuorumRule, Readiness, Resiliency, RuleKind, Scheduler, SearchBudget, Service,
+    SharedDisk, SharedStorage, Shed, StorageKind, Takeover, Team, Transport, VmGroup, VmMemory,
+    VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern, accepted,
+    fresh_name, member_called, member_name, schedulers_of,
+};
+
+/// Size limits of a plan.
+pub mod bounds {
+    pub use headroom_model::model::bounds::{
+        MAX_CPUS, MAX_HOST_MEMORY, MAX_HOSTS, MAX_POOLS, MAX_SERVICES, MAX_VM_MEMORY, MAX_VMS,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_model::model::bounds::{
+        MAX_CPUS as MOST_CPUS, MAX_HOST_MEMORY as MOST_HOST_MEMORY, MAX_HOSTS as MOST_HOSTS,
+        MAX_POOLS as MOST_POOLS, MAX_SERVICES as MOST_SERVICES, MAX_VM_MEMORY as MOST_VM_MEMORY,
+        MAX_VMS as MOST_VMS,
+    };
+}
+
+/// The parts of an imported Pacemaker configuration that hosts, VMs and rules cannot express.
+pub mod pacemaker {
+    pub use headroom_model::model::pacemaker::{
+        Colocation, Configuration, INFINITY, Node, Order, Resource, ResourceKind,
+    };
+}
+
+/// The table of platform facts, each with its source.
+pub mod platform {
+    pub use headroom_model::model::platform::{
+        Arrival, Details, Each, Fact, Failover, Heartbeats, HostReserve, Isolation, LicensedCores,
+        LiveFixed, MigrationLoop, MoveTool, OtherKinds, OverheadFormula, Platform, PlatformId,
+        Rising, RunningVcpus, SavedState, Sizes, Steps, StopRule, Streams, Tunnel,
+    };
+}
